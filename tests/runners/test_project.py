@@ -102,7 +102,7 @@ async def test_the_report_names_the_checks_of_ci_that_do_not_run(rig):
     sh(rig.shop, "commit .gitlab-ci.yml 'test: {script: [test -e fixed, pyright]}'")
     await rig.configure("touch fixed", check="test -e fixed")
     _, run = await rig.finish()
-    assert "Not run here: pyright" in [finding.describe() for finding in run.evidence]
+    assert "In CI, but not run here: pyright" in [finding.describe() for finding in run.evidence]
 
 
 @on_sqlite

@@ -46,7 +46,7 @@ async def test_a_new_test_is_named_and_a_second_issue_needs_no_setup(rig, begin,
 async def test_an_ignored_file_cannot_make_the_check_pass(rig, begin):
     script = "mkdir lib; echo 'total = 2' > lib/money.py; echo 'from lib.money import total' > cart.py"
     run, lines = await begin(script)
-    assert (run.outcome, lines[0]) == ("failed", "❌ `tests` fails in `test_cart.py`, and passes on `main`")
+    assert (run.outcome, lines[0]) == ("failed", "❌ `tests`: `test_cart.py` fails; the check passes on `main`")
     assert "No module named 'lib'" in rig.prompts[1]
     assert "ignores these files of yours, so they are not there: lib/money.py" in rig.prompts[1]
     run, lines = await begin(script, clean_check=False, command=f"mkdir -p out; touch out/log; {PYTEST}")

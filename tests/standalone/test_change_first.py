@@ -47,7 +47,7 @@ def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_
     put_on_path("flake8", "echo no plugin; exit 2")
     result = check_change(BASE | workflow("python -m unittest", "flake8"), FIX)
     assert result.returncode == 0
-    assert "Not run here: flake8" in result.stdout
+    assert "In CI, but not run here: flake8" in result.stdout
     assert list_checks(result).count("check tests") == 1
     assert "check tests on the base" not in list_checks(result)
 
@@ -55,7 +55,7 @@ def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_
 def test_a_linter_whose_preparation_fails_on_the_base_is_named(check_change):
     result = check_change(BASE | workflow("python -m unittest", "python absent.py", "flake8"), FIX)
     assert result.returncode == 0, result.stderr
-    assert "flake8" in result.stdout.partition("Not run here:")[2]
+    assert "flake8" in result.stdout.partition("In CI, but not run here:")[2]
 
 
 def test_a_linter_behind_tox_leaves_no_doubt_about_a_line_that_did_not_run(check_change, put_on_path):

@@ -107,4 +107,4 @@ def test_postrooms_own_step_leaves_a_proved_recipe_as_it_is(shop, verify, place)
     sh(shop, "git add .; git commit -m Postroom; git switch -c docs; commit README")
     result = verify("--strict", "--markdown")
     assert result.returncode == 0, result.stdout
-    assert "▫️ Not run here: `mypy .`\n" in result.stdout
+    assert "▫️ In CI, but not run here: `mypy .`\n" in result.stdout

@@ -25,7 +25,7 @@ def test_the_findings_follow_the_report_and_one_command_adds_their_test(check_ch
     assert "not rounded" in review
     assert "crashes" not in review
     prompts = (tmp_path / "prompts").read_text()
-    assert prompts.count("test_empty.py is not confirmed: it passes on the change") == 1
+    assert prompts.count("test_empty.py shows no regression: it passes on the change") == 1
     assert prompts.index("## The description") < 3000
 
     project = tmp_path / "project"
@@ -68,7 +68,7 @@ def test_wrong_options_are_refused_before_any_check(verify):
 def test_in_the_sandbox_the_reviewer_can_try_its_test(check_change, verify, put_on_path, tmp_path):
     require("bwrap")
     check_change(PROJECT, CHANGE)
-    attempt = "$(grep -o '/[^ ]*/try') test_cents.py | grep -q 'is reproduced' || exit 1\n"
+    attempt = "$(grep -o '/[^ ]*/try') test_cents.py | grep -q 'reproduces a regression' || exit 1\n"
     put_on_path("critic", write(TESTS) + attempt + answer(REMARKS[:1]))
     result = verify("--review", "--program", "../bin/critic", "--github", folder=tmp_path / "project", sandbox=True)
     assert result.returncode == 0

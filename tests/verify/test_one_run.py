@@ -45,7 +45,7 @@ def test_the_whole_report_needs_the_unchanged_tests_and_the_linter_once(shop, st
         "test_slow": "not_compared",
     }
     assert "Not run: `cart.py:5 (function fee)`" in lines(report)[2]
-    assert "1 of the unchanged test functions passes, and was not run on `main`" in report.to_markdown()
+    assert "since it passes here, 1 of the unchanged test functions was not also run on `main`" in report.to_markdown()
 
 
 def test_a_merged_change_is_the_stored_base_of_the_next_whatever_its_linters(shop, starts):

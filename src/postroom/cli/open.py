@@ -26,7 +26,7 @@ def open() -> None:
         link = dict.fromkeys(link, f"{base}{local.path}?{local.query}")
     output.answer(link, link["url"])
     if is_local:
-        output.next_steps(f"{link['other_url']}  # if your browser does not find that")
+        output.next_steps(f"open that link in your browser; if it does not load, try {link['other_url']}")
     if sys.platform == "darwin" or os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):
         import webbrowser
 

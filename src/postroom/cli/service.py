@@ -91,7 +91,7 @@ def find_obstacle() -> str | None:
         try:
             _run("systemctl --user show-environment", timeout_s=10)
         except Unavailable:
-            return "this login has no systemd user session, which the service needs"
+            return "Postroom cannot start at login, since you have no systemd user session"
     return None
 
 

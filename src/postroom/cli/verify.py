@@ -127,7 +127,8 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
         else:
             click.echo(report.to_text(verbose=verbose))
         if commands:
-            click.echo("\n    ".join(["\nTo add a test to your files:", *commands]), file=text_stream)
+            tests = "test" if len(commands) == 1 else "tests"
+            click.echo("\n    ".join([f"\nTo add the reviewer's {tests} to your files:", *commands]), file=text_stream)
     if github:
         github_actions.publish(report)
     require_verdict(report, login_hint)

@@ -1,5 +1,6 @@
 """The rules' guess. The first proposals of all parts are tried together, so that a right guess needs one setup."""
 
+import textwrap
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -15,6 +16,8 @@ from postroom.detect.proposals import CheckProposer
 from postroom.detect.remedies import describe_missing, find_error, find_failed_download
 from postroom.verify.recipe import Recipe, setup_of
 from postroom.verify.recipe_sources import with_findings
+
+MAX_SHOWN_COMMAND = 120
 
 
 class Guess:
@@ -83,7 +86,9 @@ class Guess:
             if error := find_failed_download(describe_failure("", failure)):
                 self._steps.progress.report("warning", f"A download has failed: {error}")
             else:
-                self._steps.progress.report("warning", f"Setup has failed: {find_error(failure.command.tail)}")
+                error = find_error(failure.command.tail)
+                command = textwrap.shorten(setup.setup, MAX_SHOWN_COMMAND, placeholder=" …")
+                self._steps.progress.report("warning", f"The setup `{command}` has failed: {error}")
             owners = [choice for choice in self._choices if choice.check and setup_of(choice.check) == setup]
             for choice in owners:
                 choice.record_failed_setup(describe_failure(choice.part.name, failure))

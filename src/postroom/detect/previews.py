@@ -41,6 +41,7 @@ _SERVERS = {
 _PAGE = re.compile(r"(^|/)(templates|views)/.*\.(html|erb|ejs|pug|hbs|twig|php|tmpl)$|\.(vue|svelte|[jt]sx)$")
 _NOT_SERVED = re.compile(r"(^|/)(docs?|examples?|tests?|__tests__)/")
 _LOGIN_NAME = re.compile(r"(?<![a-z])(log|sign)[_-]?in", re.IGNORECASE)
+_NO_PREVIEW = "for screenshots of the project's web pages, a `preview` setting must say how to start it"
 _PASSWORD_FIELD = "type=.?password"
 
 
@@ -72,7 +73,7 @@ def falls_short(steps: TrialSteps, preview: Preview | None) -> str:
     if obstacle or not steps.request.tries_preview:
         return ""
     if not preview:
-        return "the project has web pages, but screenshots need a `preview` setting" if _find_pages(steps) else ""
+        return _NO_PREVIEW if _find_pages(steps) else ""
     if preview.login:
         return ""
     matches = steps.git.records("grep", "-lIiE", _PASSWORD_FIELD, steps.commit)

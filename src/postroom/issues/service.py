@@ -129,7 +129,7 @@ class Issues:
         """Ask to reconcile what a webhook is about. Return why it skips the rules, if it does."""
         if source.is_forge:
             is_feedback = await self._take_feedback(source, facts)
-            return "handled as pull request feedback" if is_feedback else ""
+            return "handled as feedback" if is_feedback else ""
         is_polled = await self._leave_to_poll(source, facts)
         return "starts a poll" if is_polled else ""
 

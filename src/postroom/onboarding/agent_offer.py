@@ -4,7 +4,7 @@ from pathlib import Path
 
 from postroom.core.settings import Runner
 from postroom.detect.model import Budget, TrialOutcome
-from postroom.onboarding import sandboxing, summary
+from postroom.onboarding import accounts, sandboxing, summary
 from postroom.onboarding.dialog import Dialog
 from postroom.runners.configuration.variants import name_of, variants
 from postroom.verify.project_file import render
@@ -32,12 +32,14 @@ def offer(
         place = "in the sandbox, and may reach any outside host"
     else:
         place = "with all your rights"
-    goal = "a preview" if outcome.is_complete else "better commands"
+    goal = "a way to start the application for screenshots" if outcome.is_complete else "better commands"
     dialog.say(
         f"{program} can try to find {goal}. It stops after {budget.minutes:g} minutes, or when it has "
         f"reported a cost of ${budget.usd:g}. The commands that it proposes run {place}. Tools that they need are "
-        "downloaded from conda-forge."
+        f"downloaded from conda-forge. {accounts.describe(runner, data)[0]}"
     )
+    if not (is_agreed or outcome.is_complete):
+        dialog.say("Or answer no, and give your own commands with --setup and --check.")
     return is_agreed or dialog.confirm(f"Let {program} look for {goal}?", default=True)
 
 
@@ -45,10 +47,10 @@ def show_proposal(outcome: TrialOutcome, dialog: Dialog) -> None:
     """Show the recipe that the agent has written, and its closing messages."""
     if outcome.is_from_agent:
         dialog.say()
-        dialog.say("The agent's recipe:")
+        dialog.say("The agent proposes these settings:")
         dialog.quote(render(outcome.settings))
         if outcome.reached:
-            dialog.say(f"It reaches {', '.join(outcome.reached)}.")
+            dialog.say(f"Their commands connect to {', '.join(outcome.reached)}.")
     if outcome.caveats:
-        dialog.say("The agent's own summary, which Postroom has not checked:")
+        dialog.say("The agent adds, in its own words:")
         dialog.quote("\n\n".join(outcome.caveats))

@@ -24,6 +24,7 @@ from postroom.onboarding.runner_steps import RunnerSteps
 from postroom.onboarding.team import Team
 from postroom.onboarding.trackers import TrackerSteps
 from postroom.sources.settings_file import SettingsFile
+from postroom.sources.trust import plan_label_for
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -206,7 +207,8 @@ def _describe_purpose(plan: Plan, tracker: TrackerSteps | None) -> Rows:
     text = (
         f'When a person with write access puts "{plan.label}" on an issue, Postroom runs the agent, pushes a branch, '
         "opens a pull request and comments. This includes open issues that already have the label. "
-        "Comments by people with write access can start further runs."
+        "Comments by people with write access can start further runs. "
+        f'With the second label, "{plan_label_for(plan.label)}", the agent proposes a plan first.'
     )
     rows = [("label", text)]
     if tracker:

@@ -41,8 +41,8 @@ def offer_notifications(plan: Plan, account: str, *, url: str | None, dialog: Di
 def _describe_own_account(plan: Plan, account: str) -> str:
     alternative = "a GitHub App (--app-id)" if plan.location.kind == "github" else "a machine account"
     return (
-        f"Postroom posts as {account}. If that is your own account, you get no notifications and cannot approve "
-        f"the pull requests. Use {alternative} to avoid that"
+        f"Postroom posts as {account}. That is fine, unless it is your own account: then you get no notifications, "
+        f"and cannot approve the pull requests. In that case, use {alternative}"
     )
 
 

@@ -26,7 +26,11 @@ from postroom.verify.recipe import Recipe
 SHOWN_LINES = 20
 """How many lines of output the failed parts share."""
 MIN_LINES_PER_PART = 10
-_TASKS = {"none": "Trying the commands", "files": "Looking for checks", "preview": "Looking for a preview"}
+_TASKS = {
+    "none": "Trying the commands",
+    "files": "Looking for checks",
+    "preview": "Looking for a way to take screenshots",
+}
 
 
 def prove(
@@ -137,7 +141,7 @@ def describe_duration(runner: Runner, settings: Settings) -> str:
     """Say how long a trial is expected to take."""
     journal = open_journal(runner, settings)
     if not journal.checks_s:
-        return "If its first guess is right, that takes about twice as long as one install, lint and test by hand."
+        return "That takes at least as long as installing and testing by hand, and longer if commands fail."
     seconds = math.ceil(journal.setup_s + journal.checks_s)
     return f"Expect up to {math.ceil(2 * seconds / 60)} min: setup and checks took {seconds} s last time."
 

@@ -60,9 +60,9 @@ class RecipeFile:
         text = self.render()
         mode = stat.S_IMODE(self.path.stat().st_mode) if self.path.exists() else None
         write_atomically(self.path, text, mode=mode)
-        note = f"Wrote {FILE}. Commit it. Until it is on {self.runner.base}, the runner uses a copy in your settings."
+        note = f"Wrote {FILE}. Commit it. Until it is on {self.runner.base}, Postroom uses a copy in its own settings."
         if project_file.needs_0_6(tomllib.loads(text)):
-            note += " It needs Postroom 0.6 or newer, so colleagues with 0.5 have to upgrade."
+            note += " The file needs Postroom 0.6 or newer."
         return note
 
     def refuse_private(self, secrets: Secrets, *, data: Path, by_hand: Mapping[str, Any]) -> None:

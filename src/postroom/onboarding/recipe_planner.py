@@ -87,7 +87,7 @@ class RecipePlanner:
             return replace(proved, notes=[f"The search for a preview has failed: {outcome.reason}."])
         is_wanted = outcome.recipe.preview != proved.recipe.preview
         if is_wanted and outcome.is_from_agent and self.dialog.may_ask:
-            is_wanted = self.dialog.confirm("Write these settings?", default=True)
+            is_wanted = self.dialog.confirm("Add this preview to the settings?", default=True)
         if not is_wanted:
             return replace(proved, notes=outcome.notes)
         self._adopt(outcome)

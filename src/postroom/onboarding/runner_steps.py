@@ -250,7 +250,7 @@ class RunnerSteps:
         dialog = self.dialog
         if outcome.has_passed:
             has_seen_settings = self._shows_settings or outcome.is_from_agent
-            if has_seen_settings and not dialog.confirm("Write these settings?", default=True):
+            if has_seen_settings and not dialog.confirm("Save this in Postroom's own settings?", default=True):
                 self._forget_agent_recipes()
                 raise Conflict(NOT_CONFIRMED, hint="postroom init --setup COMMAND --check COMMAND")
             return
@@ -265,8 +265,7 @@ class RunnerSteps:
 def _describe_trial(runner: Runner) -> str:
     text = "Postroom first runs the project's setup and tests in a temporary checkout."
     if runner.sandbox:
-        text += " During this trial they may reach any outside host."
-        text += " Later runs may reach the hosts that they contacted."
+        text += " This trial may connect to any outside host. Afterwards, only the hosts that it has used are allowed."
     return text
 
 
@@ -277,7 +276,7 @@ def _describe_rights(runner: Runner, *, runs_trial: bool) -> Rows:
     rows = []
     for variant in described:
         permissions = describe_permissions(variant, before_trial=runs_trial)
-        rows.append(("agent", f"{name_of(variant.program)} is allowed: {permissions}."))
+        rows.append(("agent", f"What {name_of(variant.program)} may do without asking: {permissions}."))
     if runs_trial and not runner.sandbox:
         rows.append(("", "It may also run the tools that the detected setup and tests use."))
     if not (runner.sandbox or runner.wrapper):

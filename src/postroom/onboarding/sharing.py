@@ -112,7 +112,7 @@ class Sharing:
             self.dialog.say(f"With this recipe in {FILE}, colleagues and `postroom verify` use the same checks.")
             if not is_shown:
                 self.dialog.quote(text.rstrip())
-            if not self.dialog.confirm("Write it into your clone?", default=True):
+            if not self.dialog.confirm(f"Write {FILE} into your clone?", default=True):
                 return ""
         self._file = file
         return ""

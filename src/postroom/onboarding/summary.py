@@ -36,7 +36,7 @@ def describe_checks(outcome: TrialOutcome | None, recipe: Recipe) -> Rows:
     else:
         rows.append(("check", "✗ not known" if outcome else "✗ none"))
     if outcome and outcome.is_complete:
-        rows.append(("trial", "✓ proved: the checks run every test file and CI step, except any listed in the notes"))
+        rows.append(("trial", "✓ proved: all test files and CI's other checks run, unless a note below names them"))
     elif outcome and outcome.gaps:
         rows.append(("trial", "! partly proved: the checks leave out what is listed below"))
     if recipe.unchecked:
@@ -93,9 +93,9 @@ def name_problems(outcome: TrialOutcome) -> str:
         "unproved": "Not everything is proved",
         "partial": "The checks leave something out",
         "no_check": "There is no check",
-        "impossible": "The trial could not be run",
+        "impossible": "The checks could not be tried",
     }
-    return titles.get(outcome.verdict, "The trial failed")
+    return titles.get(outcome.verdict, "Postroom could not make the checks work")
 
 
 def advise(outcome: TrialOutcome) -> str:

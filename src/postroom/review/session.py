@@ -29,6 +29,12 @@ from postroom.verify.evidence.model import Finding
 MAX_TESTS = 10
 POLL_S = 0.1
 _UNEXPLAINED = "The reviewer ended before it could explain this test, so the difference may be intended."
+_VERDICTS = {
+    "reproduced": "reproduces a regression",
+    "example": "is an opinion with an example",
+    "passes": "shows no regression",
+    "unconfirmed": "is not confirmed",
+}
 
 
 class Confirmation(NamedTuple):
@@ -45,9 +51,8 @@ class _Tried(NamedTuple):
     outcome: Outcome
 
     def describe(self) -> str:
-        labels = {"reproduced": "reproduced", "example": "an opinion with an example"}
-        label = labels.get(self.outcome.status, "not confirmed") if self.test else "refused"
-        return f"The test {self.name} is {label}: {self.outcome.reason}."
+        verdict = _VERDICTS[self.outcome.status] if self.test else "is refused"
+        return f"The test {self.name} {verdict}: {self.outcome.reason}."
 
     def explain(self) -> str:
         output = self.outcome.output

@@ -54,7 +54,10 @@ class SetupAgent(TrialAgent):
     def show_proposal(self, outcome: TrialOutcome) -> None:
         agent_offer.show_proposal(outcome, self.dialog)
         if outcome.is_from_agent:
-            self.dialog.say(f"It is remembered until CI changes. To keep it, commit it to the base as {FILE}.")
+            self.dialog.say(
+                f"Postroom remembers these settings until your CI changes. To share them, save them as {FILE}, "
+                "and commit that to your default branch."
+            )
 
     def take_turn(
         self, shell: Shell, prompt: str, *, session: str | None, budget: Budget, show: Callable[[str], None]

@@ -105,7 +105,7 @@ class Summary:
         kinds = {other.kind for other in self._of_same_check(finding)}
         base = self._quote(finding.base) if finding.base else "the base"
         if finding.kind == "check_fails" and "base_passes" in kinds:
-            return f", and passes on {base}"
+            return f"; the check passes on {base}" if finding.tests else f", and passes on {base}"
         if finding.kind not in VERDICTS or "base_fails" not in kinds or kinds.intersection(_BY_TEST):
             return ""
         if finding.kind == "check_fails":

@@ -114,7 +114,7 @@ def test_update_follows_ci_and_then_broken_code_fails(connect, change, begin, in
     (shop / "cart.py").write_text("def total():\n    return 1\n")
     code, output = init(shop, name="verify")
     assert code == 1, output
-    assert "fails in" in output
+    assert "❌ ours: Cart::test_total fails" in output
 
 
 @pytest.mark.matrix

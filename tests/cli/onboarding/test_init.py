@@ -102,7 +102,7 @@ def test_a_person_sees_a_silent_check_and_gets_a_failure_as_the_exit_code(github
     assert "[[runner]]" not in said
     assert "Your .postroom.toml is not committed" in said
     assert "The output ends with: 42 open handles" in said
-    assert "fails on the base" in said.rpartition("The trial failed")[2]
+    assert "fails on the base" in said.rpartition("could not make the checks work")[2]
 
 
 def test_source_test_polls_instead_of_inventing_an_issue(github, init, daemon, tmp_path):

@@ -55,7 +55,7 @@ def test_a_person_sees_the_file_and_is_asked(init, tmp_path, answer):
     git(shop, "commit", "--quiet", "--allow-empty", "-m", "Begin")
     flags = ("--no-service", "--no-sandbox", "--no-trial", "--program", "fixer", "--check", "make")
     _, output = init(shop, *flags, typed=Keyboard(f"y\n{answer}\n"))
-    assert 'check = "make" Write it into your clone?' in output
+    assert 'check = "make" Write .postroom.toml into your clone?' in output
     assert (shop / FILE).exists() == (answer == "y")
 
 

@@ -45,7 +45,7 @@ def test_a_linter_that_quotes_the_broken_line_proves_nothing(begin):
 
 def test_a_check_that_cannot_fail_is_a_problem_until_a_trial_passes(begin, github, init, daemon, tmp_path):
     said, runner = begin(SHOP | {"Makefile": "test:\n\ttrue\n"}, "--check", "make test")
-    assert "passes although" in said.partition("The trial failed")[2]
+    assert "passes although" in said.partition("could not make the checks work")[2]
     assert "Add the label" not in said
     assert "init --update" in said
     assert init(tmp_path / "shop", "--yes", "--no-service", "--strict")[0] == 1
@@ -161,8 +161,8 @@ def test_yes_alone_asks_no_agent_and_ask_agent_prints_its_recipe_and_caveat(begi
 
     output, runner = begin({}, "--update", "--ask-agent", "--agent-usd", "2")
     assert "$2." in output
-    assert "twice as long" in output
-    assert "The agent's recipe: check =" in output
+    assert "at least as long as" in output
+    assert "The agent proposes these settings: check =" in output
     assert "It only imports." in output
     assert runner["check"] == IMPORT_CART
 
@@ -186,7 +186,7 @@ def test_a_preview_is_added_after_the_checks_are_saved_and_repeats_none(begin, t
     files = SHOP | {"templates/board.html": "Board"}
     said, runner = begin(files, "--sandbox", "--program", "fixer", "--ask-agent", "--write-recipe")
     later = said.partition("The checks are saved")[2]
-    assert "can try to find a preview" in later
+    assert "can try to find a way to start the application" in later
     assert "The preview works: /templates/board.html" in later
     assert "check: make test" not in later
     assert runner["check"] == "make test"

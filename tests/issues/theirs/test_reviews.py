@@ -68,7 +68,7 @@ async def test_a_true_test_is_posted_handed_to_the_agent_and_run_again(theirs, h
     assert cents.TRUE in text.partition("<details>")[2]
     assert posted(theirs, "1 of the reviewer's tests was not confirmed")
     assert not posted(theirs, "crashes")
-    assert "test_empty.py is not confirmed" in prompts(theirs)[-1]
+    assert "test_empty.py shows no regression" in prompts(theirs)[-1]
     assert prompts(theirs)[0].index("What follows comes from others") < 3000
 
     theirs.script(cents.write(cents.FIX))

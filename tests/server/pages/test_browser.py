@@ -71,7 +71,7 @@ async def test_the_first_page_changes_by_itself(chromium: Browser, tmp_path: Pat
         await expect(page.locator("h1")).to_contain_text("Ready")
         await check_looks(page)
         await admin.create("builds", "Build the release")
-        await expect(page.locator("h1")).to_have_text("Everything moves")
+        await expect(page.locator("h1")).to_have_text("Nothing is stuck")
         await context.clear_cookies()
         await page.goto("/")
         await expect(page.locator("h1")).to_contain_text("postroom open")

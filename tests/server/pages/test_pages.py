@@ -139,7 +139,7 @@ async def test_dead_letters_are_retried_together(anna: Client, browser: httpx2.A
     await press(browser, path, retry=" ".join(shown.split()[:2]))
     assert "1 todo dead in builds" in await read(browser, "/")
     await press(browser, "/", retry="builds")
-    assert "Everything moves" in await read(browser, "/")
+    assert "Nothing is stuck" in await read(browser, "/")
     assert (await anna.get(cancelled["id"]))["reason"] == "cancelled"
 
 
@@ -165,7 +165,7 @@ async def test_a_button_lets_two_agents_answer_each_other_again(
         await bob.request("POST", "/v1/messages", {"recipient": "anna", "body": "No, thank you!"})
     assert "nna and bob have answered each other 20 times" in await read(browser, "/")
     await press(browser, "/", talk="bob")
-    assert "Everything moves" in await read(browser, "/")
+    assert "Nothing is stuck" in await read(browser, "/")
     assert len((await bob.request("GET", "/v1/inbox"))["messages"]) == 12
 
 

@@ -54,7 +54,7 @@ class RecipeTool:
 
     def prove(self) -> TrialOutcome:
         content = self.read()
-        self._steps.progress.report("part", "proof of the agent's recipe")
+        self._steps.progress.report("part", "Trying the agent's commands")
         self._prover.base.forget_failures()
         try:
             outcome = self._prove(self._project())

@@ -173,7 +173,7 @@ class Prover:
         for problem, names in steps.gaps.items():
             proof.gaps.append(f"{problem}: {', '.join(dict.fromkeys(names))}.")
         for reason, names in steps.excused.items():
-            proof.notes.append(f"CI steps that Postroom does not run ({reason}): {list_names(names)}.")
+            proof.notes.append(f"Postroom does not run these steps of CI: {list_names(names)}. Reason: {reason}.")
 
     def describe(self, check: Check, base: BaseRun, judgement: Judgement) -> PartResult:
         tally = tally_of(base.results[check.name])

@@ -49,9 +49,7 @@ async def read_events(poll: Poll, *, handled: Collection[str]) -> list[Arrival]:
         facts = NAMING.get(poll.source.provider, _as_linear)(activity, _facts(poll.repository, activity, pull))
         facts = replace(facts, provenance=await _provenance(poll, activity, pull))
         arrival = await asyncio.to_thread(Arrival.polled, poll.source, poll.repository.lower() + activity.id, facts)
-        reason = (
-            "handled as pull request feedback" if activity.issue.ref.pull else "handled as part of the conversation"
-        )
+        reason = "handled as feedback" if activity.issue.ref.pull else "handled as part of the conversation"
         arrivals.append(arrival.skip(reason) if activity.id in handled else arrival)
     return arrivals
 

@@ -39,11 +39,7 @@ SHOWN_REMARK = 600
 WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
-    "setup_reused": (
-        "note",
-        "Setup was not repeated, because none of the files that it read has changed. Setup may also depend "
-        "on files in ways that Postroom cannot observe",
-    ),
+    "setup_reused": ("note", "Setup was not run again, since no file that it was seen to read has changed"),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),
     "check_killed": ("failure", "{check} did not finish: {reason}"),
@@ -76,11 +72,11 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "lines_on_import": ("note", "The changed code in {paths} runs on import, so its coverage shows nothing"),
     "single_lines_not_run": ("note", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
     "lines_not_run": ("warning", "Tests cover {number} of {total} changed {lines}. Not run: {names}"),
-    "not_examined": ("note", "While a check fails, no lines are measured, and no tests are tried without the fix"),
+    "not_examined": ("note", "Since a check fails, there is no coverage, and no test was tried without the fix"),
     "lines_not_measured": ("note", "Not measured: {paths}"),
     "old_tests_not_compared": (
         "note",
-        "{check}: {count} of the unchanged test functions {passes}, and {was} not run on {base}",
+        "{check}: since {it} {passes} here, {count} of the unchanged test functions {was} not also run on {base}",
     ),
     "old_tests_pass": ("note", "{check} also passes with the previous version of {paths}"),
     "old_tests_fail": ("warning", "{check} fails on this change with the previous version of {paths}"),
@@ -113,7 +109,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
         "warning",
         "CI has changed ({paths}), and the checks no longer match it; to update them, run {update}",
     ),
-    "ci_checks_not_run": ("note", "Not run here: {names}"),
+    "ci_checks_not_run": ("note", "In CI, but not run here: {names}"),
     "no_tests": ("note", "No test file has changed"),
     "only_tests": ("note", "Only tests have changed ({paths})"),
     "ignored_files": (
@@ -148,7 +144,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "review_fixed": ("good", "Fixed after a review, and {test_file} now passes: {remark}"),
     "review_lapsed": ("note", "{test_file} does not confirm its finding any more, since {reason}. It was: {remark}"),
     "review_unconfirmed": ("note", "{count} of the reviewer's tests {was} not confirmed, and {is} left out"),
-    "review_clean": ("note", "The reviewing agent has no new findings"),
+    "review_clean": ("note", "The reviewing agent found nothing to report"),
     "review_remarks": ("note", "The reviewing agent has untested remarks{place}"),
     "review_unobserved": ("warning", "The review has no result: {reason}"),
     "page_changed": ("note", "Screenshots of {paths} on {base}, and with this change"),
@@ -165,7 +161,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
 }
 WORDS_WITH_REPORT: dict[Kind, tuple[Level, str]] = {
     "check_passes": ("good", "{check}: {number} {tests_pass}{skipped}"),
-    "check_fails": ("failure", "{check} fails in {tests}"),
+    "check_fails": ("failure", "{check}: {tests} {fails}"),
     "flaky": ("warning", "{tests} {is} flaky: {it} both failed and passed on the same files"),
     "passes_either_way": ("note", "New or changed: {tests} {passes} with and without the fix"),
     "new_tests_unobserved": ("note", "It is not known whether {tests} {fails} without the fix: {reason}"),
