@@ -14,7 +14,7 @@ from typing import Self
 
 from postroom.client import Client
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
-from postroom.errors import NotFound, Unavailable
+from postroom.errors import NotFound, PostroomError, Unavailable
 from standins.terminal import Terminal
 from storm.clients import SCHEDULE, SECRET
 from storm.history import Log
@@ -185,6 +185,10 @@ class World:
                 mail = (await judge.request("GET", "/v1/status"))["mail"]
         except Unavailable:
             return False
+        except PostroomError:
+            if not self.shared.get("STORM_PLANT"):
+                raise
+            return True  # a planted fault can leave rows that no daemon expects; the check finds the cause
         waiting = any(page["todos"] for page in pages) or any(each["state"] == "queued" for each in mail)
         return not waiting and not find_processes(self.folder)
 
