@@ -75,7 +75,7 @@ class Clock:
 async def daemon(hosted) -> AsyncIterator[Post]:
     """Run a daemon in this process, with stand-ins for the supervisor and for `git push`."""
     with (
-        tempfile.TemporaryDirectory() as folder,
+        tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder,
         closing(StandInLauncher(hosted)) as launcher,
         patch("postroom.core.db.sqlite.ThreadPoolExecutor", InlineExecutor),
         patch("postroom.queue.todos.service.LONGEST_GAP_MS", math.inf),

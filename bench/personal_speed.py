@@ -92,7 +92,7 @@ async def measure(folder: Path, rounds: int) -> dict[str, float]:
 
 def main() -> None:
     options = benchmark.create_parser(__doc__, rounds=15).parse_args()
-    with TemporaryDirectory(prefix="postroom-") as folder:
+    with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
         configure(Path(folder))
         figures = asyncio.run(measure(Path(folder), options.rounds))
     rows = [["", "without", "with", "added", "ratio"]]

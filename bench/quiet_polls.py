@@ -115,5 +115,5 @@ if __name__ == "__main__":
     parser = benchmark.create_parser(__doc__)
     parser.add_argument("--repositories", type=int, default=benchmark.size(10, smoke=1))
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as name, GitHubServer.serve() as github:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as name, GitHubServer.serve() as github:
         asyncio.run(measure(Path(name), github, repositories=options.repositories))

@@ -44,7 +44,7 @@ def points(name: str, server) -> int:
 
 def measure(name: str, minutes: float) -> str:
     with ExitStack() as stack:
-        data = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        data = Path(stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
         hosted = stack.enter_context((GitHubServer if name in TRACKERS else GitLabServer).serve()).create_repository()
         project = stack.enter_context(TRACKERS[name].serve()).create_project() if name in TRACKERS else hosted
         source = NEWER_FOR_SOURCE | {"repositories": [hosted.name], "poll": True, "require_label": True}

@@ -29,7 +29,10 @@ def tool_result(text: str) -> str:
 
 async def measure(line: str) -> str:
     """Return the growth of the peak RSS for a log that repeats this line."""
-    with TemporaryDirectory(prefix="postroom-") as folder, serve(data := configure(Path(folder))) as daemon:
+    with (
+        TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder,
+        serve(data := configure(Path(folder))) as daemon,
+    ):
         transport = httpx2.AsyncHTTPTransport(uds=str(data / SOCKET))
         async with client(data, "") as admin, httpx2.AsyncClient(transport=transport, timeout=60) as browser:
             id = (await start_run(admin, "Round the total"))["id"]

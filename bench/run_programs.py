@@ -98,7 +98,7 @@ def main() -> None:
     parser.add_argument("--python", default=sys.executable, help="measure the Postroom of another environment")
     parser.add_argument("--list", action="store_true", help="also print each command line")
     options = parser.parse_args()
-    with TemporaryDirectory(prefix="postroom-") as folder:
+    with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
         calls = measure(Path(folder), options.python)
     if options.list:
         for case, programs in calls.items():

@@ -69,7 +69,7 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 def main() -> None:
     rounds = benchmark.create_parser(__doc__, rounds=5).parse_args().rounds
-    with TemporaryDirectory(prefix="postroom-") as folder:
+    with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
         none, *times = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
     rows = [["", "Postroom", "by hand", "ratio"]]
     for name, own, peer in zip(QUERIES, times[: len(QUERIES)], times[len(QUERIES) :], strict=True):

@@ -162,7 +162,7 @@ def measure_part(part: str, pythons: dict[str, str], rounds: int) -> dict[str, d
     with provide_servers(part) as prepare, ExitStack() as stack:
         timers = []
         for version, python in pythons.items():
-            data = Path(stack.enter_context(TemporaryDirectory(prefix="bench-")))
+            data = Path(stack.enter_context(TemporaryDirectory(prefix="bench-", ignore_cleanup_errors=True)))
             timers.append((version, stack.enter_context(prepare(data, python))))
         for number in range(WARM_UP_ROUNDS + rounds):
             for version, timer in timers:

@@ -164,7 +164,7 @@ def main() -> None:
     parser.add_argument("--blocked", type=int, default=benchmark.size(100_000, smoke=10), help="blocked todos")
     options = parser.parse_args()
     found = {}
-    with TemporaryDirectory(prefix="bench-") as folder, serve_local_postgres() as postgres:
+    with TemporaryDirectory(prefix="bench-", ignore_cleanup_errors=True) as folder, serve_local_postgres() as postgres:
         for engine, server in (("SQLite", None), ("PostgreSQL", postgres)):
             found[engine] = uvloop.run(measure_runs(Path(folder, engine, "runs"), server))
             claims = measure_claims(Path(folder, engine), server, blocked=options.blocked, rounds=options.rounds)

@@ -121,7 +121,7 @@ def main() -> None:
     options = parser.parse_args()
     places = benchmark.cases({"sandbox": True, "no sandbox": False})
     measured = {}
-    with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-") as folder:
+    with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
         repositories = {place: server.create_repository() for place in places}
         for hosted in repositories.values():
             hosted.commit("main", make_files(options.check_s))

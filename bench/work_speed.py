@@ -68,7 +68,7 @@ def measure(data: Path, hosted, number: int) -> tuple[float, float, float]:
 
 def main() -> None:
     options = benchmark.create_parser(__doc__, rounds=5).parse_args()
-    with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-") as folder:
+    with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
         hosted, data = server.create_repository(), Path(folder)
         runner = {"publish_to": "forge", "base": "origin/main", "reuse_workspace": True}
         configure(data, hosted, runner=runner, poll=True, poll_interval_s=POLL_S, repositories=[hosted.name])

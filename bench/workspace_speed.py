@@ -102,7 +102,7 @@ async def measure(folder: Path, rounds: int) -> list[list[float]]:
 
 def main() -> None:
     rounds = benchmark.create_parser(__doc__, rounds=3).parse_args().rounds
-    with TemporaryDirectory(prefix="postroom-") as folder:
+    with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
         git, *times = map(median, zip(*asyncio.run(measure(Path(folder), rounds)), strict=True))
     names = ("A follow-up reaches its agent", "A whole first run", "The same without `reuse_workspace`")
     rows = [["", "seconds", "ratio to git"], ["Git", f"{git:.2f}", "1"]]
