@@ -19,7 +19,7 @@ from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import covers
 from postroom.verify.verifier import Verifier
 
-WITHOUT_FIX = "the code without the fix, where new tests should fail"
+WITHOUT_FIX = "the code without the fix (new tests should fail)"
 WITH_OLD_TESTS = "the change with the old tests"
 PAST_OLD_FAILURES = "the change, going on after the old failures"
 ALONE = "the change, with only the changed test files"
