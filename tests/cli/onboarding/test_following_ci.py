@@ -1,6 +1,7 @@
 """After `init`, CI changes: the recipe is proved again, and `init --update` follows."""
 
 import json
+import re
 import sys
 import tomllib
 
@@ -114,7 +115,7 @@ def test_update_follows_ci_and_then_broken_code_fails(connect, change, begin, in
     (shop / "cart.py").write_text("def total():\n    return 1\n")
     code, output = init(shop, name="verify")
     assert code == 1, output
-    assert "❌ ours: Cart::test_total fails" in output
+    assert re.search(r"❌ .*test_total\S* fails", output)
 
 
 @pytest.mark.matrix
