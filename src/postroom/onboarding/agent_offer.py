@@ -52,5 +52,5 @@ def show_proposal(outcome: TrialOutcome, dialog: Dialog) -> None:
         if outcome.reached:
             dialog.say(f"Their commands connect to {', '.join(outcome.reached)}.")
     if outcome.caveats:
-        dialog.say("The agent adds, in its own words:")
+        dialog.say("The agent says the following. Postroom has not checked this text:")
         dialog.quote("\n\n".join(outcome.caveats))
