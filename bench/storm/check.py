@@ -211,6 +211,9 @@ class Check:
         }
         for call in (call for call in self.by_request["POST /v1/plans"] if call.answer):
             ids = {int(step["ref"]): step["id"] for step in call.answer["steps"]}
+            if len(ids) < len(call.body["steps"]):  # the daemon reads the plan back after its commit
+                yield Wrong("a step of an accepted plan is lost", (call.answer["id"],))
+                continue
             after |= {ids[step["ref"]]: [ids[ref] for ref in step["after"]] for step in call.body["steps"]}
         for id, predecessors in after.items():
             for each in predecessors:
