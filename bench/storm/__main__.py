@@ -2,6 +2,7 @@
 
 import asyncio
 import math
+import re
 import shutil
 import sqlite3
 import sys
@@ -47,6 +48,8 @@ def blow(
     for table in ("todos", "messages"):
         [(counts[table],)] = sqlite3.connect(end).execute(f"select count(*) from {table}")
     wrong = Check(events, end).run()
+    if plant:
+        wrong = [violation for violation in wrong if re.search(PLANTS[plant].violation, violation.what)]
     stories = [[f"{each.what}:", *tell(events, each)] for each in wrong[:50]]
     if not wrong or plant:
         shutil.rmtree(folder)
@@ -84,7 +87,7 @@ def blow_all(engine: str, seeds: range, seconds: int) -> str:
 def plant_all(seconds: int) -> str:
     """Plant each fault on each engine, and return a summary. Print how each was found."""
     for plant, engine in product(PLANTS, ENGINES):
-        found = ((seed, blow(seed, engine, seconds, plant)[1]) for seed in (1, 2, 3))
+        found = ((seed, blow(seed, engine, seconds, plant)[1]) for seed in range(1, 6))
         seed, story = next((each for each in found if each[1]), None) or sys.exit(f"Not found: {plant}, on {engine}")
         print(f"{plant}, on {ENGINES[engine]} with seed {seed}: {story[0]}", flush=True)
     return f"The checker finds each of these {len(PLANTS)} faults on both engines: {', '.join(PLANTS)}."

@@ -5,12 +5,10 @@ import logging
 import mmap
 import os
 import random
-import subprocess
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
-from types import SimpleNamespace
-from typing import Any
+from typing import Any, NamedTuple
 
 from postroom.agents.delivery.opencode import Opencode
 from postroom.agents.delivery.tmux import Tmux
@@ -19,7 +17,7 @@ from postroom.cli.main import main
 from postroom.core.db import postgres, schema, sqlite
 from postroom.core.db.postgres import PostgreSQL
 from postroom.core.db.sqlite import SQLite
-from postroom.runners import launch
+from postroom.runners.fork_server import ForkServer
 from postroom.sources import service as webhooks
 
 ENGINES: tuple[Any, Any] = (postgres, sqlite)
@@ -87,26 +85,41 @@ def write_blindly() -> None:
 
 def start_blindly() -> None:
     """Start the program of a run that has not ended, without a look whether it is at work."""
+    fork = ForkServer.fork
 
-    def start(words: list[str], **options: Any) -> subprocess.Popen[bytes]:
-        return subprocess.Popen([word for word in words if word != "lost"], **options)
+    def fork_as_new(server: ForkServer, arguments: list[str], *others: Any) -> None:
+        fork(server, [argument for argument in arguments if argument != "lost"], *others)
 
     fcntl.flock = lambda *_: None
-    vars(launch)["subprocess"] = SimpleNamespace(Popen=start, PIPE=subprocess.PIPE)
+    ForkServer.fork = fork_as_new  # type: ignore[assignment, method-assign]
+
+
+class Plant(NamedTuple):
+    """A known bug, which tests the checker."""
+
+    apply: Callable[[], None]
+    violation: str
+    """A pattern for what the checker must report. Another violation may only mean that the plant itself is broken."""
 
 
 PLANTS = {
-    "no lease check": forget_the_lease,
-    "no unique index": partial(allow_duplicates, "idx_todos_dedupe"),
-    "answer before commit": answer_early,
-    "no look before a rewrite": write_blindly,
-    "no lock for a run": start_blindly,
-    "no subject check": share_subjects,
-    "newest of a subject first": partial(change_sql, "blocking.advance", "by subject, id", "by subject, id desc"),
-    "no wait for an answer": partial(change_sql, "blocking.ask", "where", "where false and"),
-    "no wait for predecessors": partial(change_sql, "dependencies.unblock", "else true end", "else false end"),
-    "no unblocking": partial(change_sql, "todos.complete", "not (linked and", "not (false and"),
-    "no trust check": partial(change_sql, "todos.claim", "trusted)", "trusted or true)"),
+    "no lease check": Plant(forget_the_lease, "accepted with the old lease|has another result"),
+    "no unique index": Plant(partial(allow_duplicates, "idx_todos_dedupe"), "two live todos have the key"),
+    "answer before commit": Plant(answer_early, "is lost|has another result"),
+    "no look before a rewrite": Plant(write_blindly, "has arrived [2-9] times"),
+    "no lock for a run": Plant(start_blindly, "two runs work on a todo"),
+    "no subject check": Plant(share_subjects, "two todos of a subject are active"),
+    "newest of a subject first": Plant(
+        partial(change_sql, "blocking.advance", "by subject, id", "by subject, id desc"), "overtook an older one"
+    ),
+    "no wait for an answer": Plant(
+        partial(change_sql, "blocking.ask", "where", "where false and"), "claimed before its answer"
+    ),
+    "no wait for predecessors": Plant(
+        partial(change_sql, "dependencies.unblock", "else true end", "else false end"), "before its predecessor"
+    ),
+    "no unblocking": Plant(partial(change_sql, "todos.complete", "not (linked and", "not (false and"), "still blocked"),
+    "no trust check": Plant(partial(change_sql, "todos.claim", "trusted)", "trusted or true)"), "before its approval"),
 }
 
 if __name__ == "__main__":
@@ -119,5 +132,6 @@ if __name__ == "__main__":
             change_sql("retention.expired", column, str(keep_ms // 1000))
         messages.KEEP_BODY_MS = messages.KEEP_MS = webhooks.KEEP_EVENTS_MS = keep_ms
     logging.getLogger("postroom.agents.delivery").setLevel(logging.INFO)
-    PLANTS.get(os.environ.get("STORM_PLANT", ""), lambda: None)()
+    if plant := os.environ.get("STORM_PLANT"):
+        PLANTS[plant].apply()
     main()

@@ -33,7 +33,7 @@ from storm.daemon import PLANTS
 
 async def main():
     for plant in PLANTS.values():
-        plant()
+        plant.apply()
     await (await connect(sys.argv[1])).close()
 
 asyncio.run(main())
