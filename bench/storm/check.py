@@ -118,6 +118,8 @@ class Check:
                     accepted = [each["todo"]["id"] for each in created]
                 case "POST /v1/plans", {"steps": steps}:
                     accepted = [step["id"] for step in steps]
+                    if _lacks_steps(call):
+                        yield Wrong("a step of an accepted plan is lost", (call.answer["id"],))
                 case "POST /hooks/shop", {"todos": accepted}:
                     pass
                 case _:
@@ -209,11 +211,10 @@ class Check:
         after = {
             call.body["id"]: call.body["after"] for call in self.by_request["POST /v1/todos"] if "after" in call.body
         }
-        for call in (call for call in self.by_request["POST /v1/plans"] if call.answer):
-            ids = {int(step["ref"]): step["id"] for step in call.answer["steps"]}
-            if len(ids) < len(call.body["steps"]):  # the daemon reads the plan back after its commit
-                yield Wrong("a step of an accepted plan is lost", (call.answer["id"],))
+        for call in self.by_request["POST /v1/plans"]:
+            if not call.answer or _lacks_steps(call):
                 continue
+            ids = {int(step["ref"]): step["id"] for step in call.answer["steps"]}
             after |= {ids[step["ref"]]: [ids[ref] for ref in step["after"]] for step in call.body["steps"]}
         for id, predecessors in after.items():
             for each in predecessors:
@@ -294,6 +295,11 @@ class Check:
                 yield Wrong(f"{event['program']} ended by itself with status {event['status']}", ())
             if event["what"] == "refusal" and event["code"] == "internal":
                 yield Wrong(event["text"], (event["call"],))
+
+
+def _lacks_steps(call: Call) -> bool:
+    """Whether a plan lost steps between its commit and the response, for which the daemon reads it back."""
+    return len(call.answer["steps"]) < len(call.body["steps"])
 
 
 def _find_overlaps(spans: Iterable[Span]) -> Iterator[tuple[Span, Span]]:
