@@ -21,6 +21,10 @@ MIB = 2**20
 MAX_BACKLOG = 300
 PARTS = 12
 """The number of samples."""
+METHOD = (
+    "Sizes are peaks. The number of requests is no measure of speed, since other jobs may share the machine. "
+    "The database's size follows the rate of requests, so a busy machine needs a core set aside with `taskset`."
+)
 
 
 class Sample(NamedTuple):
@@ -99,9 +103,7 @@ def report_soak(engine: str, seconds: float) -> bool:
     row = f"| {' | '.join(f'{value:,.0f}' for value in totals)} |"
     head = "| minutes | requests | memory (MiB) | descriptors | database (MiB) | write-ahead log (MiB) |"
     grown = ", ".join(find_growth(samples))
-    text = "\n".join(
-        [head, "| --: " * len(Sample._fields) + "|", row, "", f"Sizes are peaks. Growth: {grown or 'none'}."]
-    )
+    text = "\n".join([head, "| --: " * len(Sample._fields) + "|", row, "", f"Growth: {grown or 'none'}. {METHOD}"])
     report.publish("soak", f"A soak on {ENGINES[engine]}", text)
     return not grown
 
