@@ -49,7 +49,7 @@ MAKERS = ("creator", "provider", "sender", "author", "planner")
 """They make work without end."""
 LATEST_S = 7200
 """The clock is never further away from the true time."""
-LIVE = ("pending", "claimed", "failed")
+LIVE = ("waiting", "delayed", "blocked", "running", "failed")
 
 
 class Program:
@@ -181,16 +181,17 @@ class World:
             async with self.connect(self.daemons[0]) as judge:
                 with suppress(NotFound):
                     await judge.request("DELETE", SCHEDULE)
-                pages = [await judge.request("GET", f"/v1/todos?state={state}") for state in LIVE]
-                mail = (await judge.request("GET", "/v1/status"))["mail"]
+                # One statement counts all states. A listing for each would miss a todo that moves between them.
+                status = await judge.request("GET", "/v1/status")
         except Unavailable:
             return False
         except PostroomError:
             if not self.shared.get("STORM_PLANT"):
                 raise
             return True  # a planted fault can leave rows that no daemon expects; the check finds the cause
-        waiting = any(page["todos"] for page in pages) or any(each["state"] == "queued" for each in mail)
-        return not waiting and not find_processes(self.folder)
+        has_todos = any(queue[state] for queue in status["queues"] for state in LIVE)
+        has_mail = any(each["state"] == "queued" for each in status["mail"])
+        return not has_todos and not has_mail and not find_processes(self.folder)
 
     def save(self) -> Path:
         """Write all that Postroom knows at the end into a SQLite file."""

@@ -144,10 +144,8 @@ async def test_what_was_answered_survives_25_kills(database_url: str, tmp_path: 
                 while open_todos:
                     await asyncio.sleep(0.1)
                     with suppress(Unavailable):  # while PostgreSQL recovers from the last kill
-                        pages = [
-                            await judge.request("GET", f"/v1/todos?state={state}") for state in ("pending", "claimed")
-                        ]
-                        open_todos = sum(len(page["todos"]) for page in pages)
+                        queues = (await judge.request("GET", "/v1/status"))["queues"]  # all states in one snapshot
+                        open_todos = sum(queue["waiting"] + queue["running"] for queue in queues)
                 results = {id: (await judge.get(id))["result"] for id in created}
         finally:
             for agent in agents:
