@@ -11,6 +11,8 @@ from requirements import require
 from standins.forges.gitea import serve_gitea
 from standins.forges.github import GitHubServer
 from standins.forges.gitlab import GitLabServer
+from standins.forges.quota import HOUR_S
+from standins.forges.standin import StandIn
 
 FORGES = [lambda: serve_gitea(require("gitea")), GitHubServer.serve, GitLabServer.serve]
 
@@ -27,6 +29,8 @@ def run(forge: int, seeds: range) -> tuple[int, int]:
     ):
         for seed in own:
             name = f"seed {seed} on {crashes.hosted.kind}, {plan(seed)}"
+            if isinstance(server, StandIn):  # a seed must not depend on the quota that earlier ones have left
+                server.remaining = server.limits[HOUR_S]
             try:
                 crashes.trial(plan(seed))
             except Exception as error:
