@@ -95,15 +95,15 @@ where id {in ids};
 
 -- name: attach
 insert into agents (name, token, program, directory, adapter, address, endpoint_id, reach, ack_within_ms, max_attempts,
-                    attached_at, seen_at, look_at)
+                    attached_at, seen_at, look_at, has_tools)
 values (:name, :token, :program, :directory, :adapter, :address, :endpoint_id, :reach, :ack_within_ms, :max_attempts,
-        {now}, {now}, {now})
+        {now}, {now}, {now}, :has_tools)
 on conflict (name) do update
 set token = coalesce(agents.token, excluded.token), program = coalesce(excluded.program, agents.program),
     directory = coalesce(excluded.directory, agents.directory), adapter = excluded.adapter, address = excluded.address,
     endpoint_id = excluded.endpoint_id, reach = excluded.reach, ack_within_ms = excluded.ack_within_ms,
     max_attempts = excluded.max_attempts, attached_at = excluded.attached_at, seen_at = excluded.seen_at,
-    look_at = excluded.look_at, status = null, status_since = null, waiting_for = null
+    look_at = excluded.look_at, has_tools = excluded.has_tools, status = null, status_since = null, waiting_for = null
 where agents.endpoint_id is null or agents.address = excluded.address or agents.seen_at < {now} - :alive_ms or :replace
 returning *;
 

@@ -65,6 +65,8 @@ class Agent:
     held_until: Annotated[Time | None, HIDDEN]
     waiting_for: str | None
     """Why nothing is written now, in words."""
+    has_tools: Annotated[bool | None, HIDDEN]
+    """Whether its program has Postroom's MCP tools. None: that is not known."""
 
 
 class Origin(NamedTuple):
@@ -130,6 +132,7 @@ class Attachment(Input):
     ) = None
     max_attempts: Annotated[int, Field(ge=1, le=9)] | None = None
     replace: Annotated[bool, Field(description="Replace a live agent with this name or in this pane.")] = False
+    has_tools: Annotated[bool, Field(description="Whether messages name MCP tools, or commands.")] | None = None
 
 
 def find_branch(directory: str) -> str | None:
