@@ -26,6 +26,9 @@ LIMIT_S = 5.0
 SCALAR = (str, NoneType, int, float, bytes)
 PACKAGE = Path(__file__).parents[2]
 STATEMENT = re.compile(r"^-- name: (\w+)(?: \[(\w+)\])?\n(?:--[^\n]*\n)*(.*?);$", re.MULTILINE | re.DOTALL)
+FRAGMENT = re.compile(r"^-- fragment: (\w+)\n(?:--[^\n]*\n)*(.*?);$", re.MULTILINE | re.DOTALL)
+INCLUDE = re.compile(r"{(\w+\.\w+)}")
+"""`{todos.claimable}` stands for the fragment `claimable` of `todos.sql`, so that statements can share a rule."""
 TABLE = re.compile(r"{rows: ([^}]*)}")
 ILIKE = re.compile(r"{(\w+) ilike (\w+)}")
 BATCH = re.compile(r"{batch by ([\w, ]+): ([^}]*)}")
@@ -135,6 +138,12 @@ def load_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
 
 @cache
 def _read_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
+    files = [(file.stem, file.read_text()) for file in PACKAGE.rglob("*.sql")]
+    fragments = {f"{stem}.{name}": sql for stem, text in files for name, sql in FRAGMENT.findall(text)}
+
+    def include(sql: str) -> str:
+        return INCLUDE.sub(lambda mark: include(fragments[mark[1]]), sql)
+
     def fill(sql: str) -> str:
         sql = sql.replace("{now}", marks.now).replace("{for update}", marks.for_update)
         sql = sql.replace("{skip locked}", marks.for_update and f"{marks.for_update} skip locked")
@@ -144,9 +153,9 @@ def _read_statements(dialect: Dialect, marks: Marks) -> dict[str, str]:
         return BATCH.sub(_select_batch, sql).replace("{batch bytes}", str(BATCH_BYTES))
 
     return {
-        f"{file.stem}.{name}": fill(sql)
-        for file in PACKAGE.rglob("*.sql")
-        for name, only, sql in STATEMENT.findall(file.read_text())
+        f"{stem}.{name}": fill(include(sql))
+        for stem, text in files
+        for name, only, sql in STATEMENT.findall(text)
         if only in ("", dialect)
     }
 
