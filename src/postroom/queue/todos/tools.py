@@ -53,7 +53,7 @@ async def claim_next(
     wait_s: Annotated[float, Field(ge=0, le=50)] = 20,
     claim_key: Annotated[str | None, Field(description="Repeat a call with its key to get the same todo.")] = None,
 ) -> CallToolResult:
-    """Claim the next todo. Keep its lease_id: it proves that the todo is yours. If none came, call again."""
+    """Claim the next todo. Keep its lease_id: it proves that the todo is yours. If none came, end your turn."""
     caller.check_not_run()
     wanted = Claim(queues=tuple(queues or ()), wait_s=wait_s, claim_key=claim_key)
     held = await todos.held(caller)
