@@ -55,6 +55,8 @@ class Attempt(Record):
     owner: str
     outcome: Literal["failed", "released", "asked", "expired"]
     note: str
+    directory: str | None
+    """The folder in which the owner worked, if it is an agent program."""
     claimed_time: datetime
     ended_time: datetime
 
@@ -131,6 +133,8 @@ class Todo(Record):
     event_id: str | None
     trusted: bool
     approved_by: str | None
+    repository: str | None
+    """The repository in which a command or an agent program created the todo."""
     created_by: str
     created_time: datetime
     updated_time: datetime

@@ -11,6 +11,7 @@ from functools import cache
 from urllib.parse import quote
 
 from postroom.core.process import Process, inspection_errors, lineage, read_directory, read_process
+from postroom.core.repository import find_repository
 
 STILL_RUNNING = "postroom/running"
 """In the `_meta` of a tool's result: the same call has to be repeated."""
@@ -44,6 +45,7 @@ def headers() -> dict[str, str]:
     """Return what tells the daemon which agent calls."""
     ids, directory, name = identify(os.getppid(), os.getcwd(), os.environ)
     said = {"postroom-ids": ",".join(ids), "postroom-directory": directory, "postroom-program": name}
+    said["postroom-repository"] = find_repository(directory, or_folder=bool(name or started_by))
     if ids and not name and not started_by and (own := read_process(os.getpid())):
         said["postroom-process"] = own.id  # only the environment names an agent: the daemon checks the ancestry
     return {key: quote(value, safe="/:,%@ ") for key, value in said.items() if value}

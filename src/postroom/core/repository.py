@@ -51,6 +51,14 @@ def locate(paths: Sequence[str], directory: str | Path = ".", repository: str | 
     return Located(next(iter(names)), relative if paths else [])
 
 
+def find_repository(directory: str, *, or_folder: bool) -> str:
+    """Return the name of the repository that a folder is in. Outside git it is the folder's own, or empty."""
+    root = _find_root(Path(directory))
+    if os.path.exists(root / ".git"):
+        return repository_name(root)
+    return f"{machine_id()}{directory}" if or_folder else ""
+
+
 def repository_name(root: Path) -> str:
     """Return the name of a checkout or git directory: `postroom.repository`, its remote, or else `MACHINE/PATH`."""
     for _ in range(MAX_LOCAL_REMOTES):

@@ -164,7 +164,7 @@ on conflict do nothing;
 -- The todos of a tracker that have begun the work on a forge's issue. Their ids are among that issue's handled keys.
 select todos.* from feedback_seen
 join todos on todos.id = feedback_seen.key
-where feedback_seen.source = :source and repository = lower(:repository) and number = :number;
+where feedback_seen.source = :source and feedback_seen.repository = lower(:repository) and number = :number;
 
 -- name: pushes
 select head from pushes where source = :source and subject = :subject;

@@ -86,7 +86,7 @@ class Services(CoreServices):
         self.outbox = Outbox(self.todos, name)
         self.notifications = Notifications(self.outbox, settings)
         missed_stops = MissedStops(settings.data)
-        self.hooks = Hooks(database, self.agents, self.messages, self.todos, missed_stops)
+        self.hooks = Hooks(database, self.agents, self.messages, self.todos, self.notices, missed_stops)
 
         self.sources = OldSources(database, settings.config, collaborators.connect_forge)
         self.forges = self.sources.forges

@@ -339,20 +339,17 @@ async def test_idle_agents_are_told_one_after_the_other_that_work_waits(
                 await asyncio.sleep(0.02)
         await anna.request("PATCH", "/v1/queues/paused", {"paused": True})
         await anna.create("paused", "x")
-        for _ in range(2):
-            await anna.create("builds", "x")
-        await until(lambda: a.prompts + b.prompts)
-        first, second = (ada, b) if a.prompts else (ben, a)
-        assert "in the queue builds" in (a.prompts + b.prompts)[0]
-        assert not second.prompts
-        await anna.request("DELETE", "/v1/agents/anna")
-        await first.claim_next()
+        todo = await anna.create("builds", "x")
+        await until(lambda: b.prompts)
+        assert f"{todo.id} in the queue builds" in b.prompts[0]
         await post.let_pass(0)
-        await until(lambda: second.prompts)
-        assert "1 todo waits" in second.prompts[0]
-        await post.let_pass(61)
-        await until(lambda: len(second.prompts) == 2)
-        assert len(a.prompts + b.prompts) == 3
+        assert not a.prompts
+        await anna.request("DELETE", "/v1/agents/anna")
+        async with asyncio.timeout(PATIENCE_S):
+            while not a.prompts:
+                await post.let_pass(10)
+        assert todo.id in a.prompts[0]
+        assert not fake.session("c").prompts
 
 
 async def test_who_gives_and_gets_work_is_told(post: Post, anna: Client, bob: Client, receiver: Receiver) -> None:

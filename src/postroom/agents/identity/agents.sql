@@ -7,8 +7,9 @@ where name = :name;
 -- name: list
 -- Without names that nobody has used yet, and without a person who only looks. Whose place has closed has gone at once.
 select agents.*, coalesce(seen_at > {now} - :alive_ms and (adapter is null or endpoint_id is not null), false),
-       (select max(id || '') from todos where state = 'claimed' and owner = name)
+       todos.id, case when status = 'is idle' and todos.id is not null then {holders.awaits} end
 from agents
+left join todos on todos.id = {holders.last_claim}
 where endpoint_id is not null or (token is not null and name <> 'admin')
   or name in (select owner from todos where state = 'claimed')
 order by name;
@@ -95,15 +96,16 @@ where id {in ids};
 
 -- name: attach
 insert into agents (name, token, program, directory, adapter, address, endpoint_id, reach, ack_within_ms, max_attempts,
-                    attached_at, seen_at, look_at, has_tools)
+                    attached_at, seen_at, look_at, has_tools, repository)
 values (:name, :token, :program, :directory, :adapter, :address, :endpoint_id, :reach, :ack_within_ms, :max_attempts,
-        {now}, {now}, {now}, :has_tools)
+        {now}, {now}, {now}, :has_tools, :repository)
 on conflict (name) do update
 set token = coalesce(agents.token, excluded.token), program = coalesce(excluded.program, agents.program),
     directory = coalesce(excluded.directory, agents.directory), adapter = excluded.adapter, address = excluded.address,
     endpoint_id = excluded.endpoint_id, reach = excluded.reach, ack_within_ms = excluded.ack_within_ms,
     max_attempts = excluded.max_attempts, attached_at = excluded.attached_at, seen_at = excluded.seen_at,
-    look_at = excluded.look_at, has_tools = excluded.has_tools, status = null, status_since = null, waiting_for = null
+    look_at = excluded.look_at, has_tools = excluded.has_tools, repository = excluded.repository,
+    status = null, status_since = null, waiting_for = null
 where agents.endpoint_id is null or agents.address = excluded.address or agents.seen_at < {now} - :alive_ms or :replace
 returning *;
 

@@ -67,6 +67,8 @@ class Agent:
     """Why nothing is written now, in words."""
     has_tools: Annotated[bool | None, HIDDEN]
     """Whether its program has Postroom's MCP tools. None: that is not known."""
+    repository: str | None
+    """The repository from which it was attached. All clones and worktrees of one have the same name."""
 
 
 class Origin(NamedTuple):
@@ -80,6 +82,7 @@ class Origin(NamedTuple):
     directory: str | None = None
     inherited_from: str | None = None
     """The agent whose pane the caller has only inherited."""
+    repository: str | None = None
 
 
 NOWHERE = Origin()
@@ -104,6 +107,8 @@ class AgentView(Agent):
     """Whether it was seen in the last minute."""
     todo: str | None
     """What it works on."""
+    awaits: str | None = None
+    """Why it may be idle with its todo: `its steps`, or `a reply from NAME`."""
     branch: str | None = None
     channels: list[str] = field(default_factory=list)
     repositories: list[str] = field(default_factory=list)
@@ -116,6 +121,8 @@ class AgentView(Agent):
             return "blocked"
         if not (self.todo or self.alive or self.endpoint_id):
             return "gone"
+        if self.status == "is idle":
+            return "waiting"
         return "running" if self.todo or self.status == "is working" else "waiting"
 
 

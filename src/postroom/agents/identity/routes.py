@@ -14,10 +14,12 @@ from postroom.core.auth import model
 from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
 from postroom.core.process import canonical_id
+from postroom.core.text import printable
 from postroom.errors import Forbidden
 
 ID = re.compile(r"pid:[\w.-]+:\d{1,9}:\w+|tmux:.+:\d{1,9}:%\d+|(?!pid:|tmux:)[\w.:-]{1,128}")
 """What a caller may be known by. Anything else is passed over."""
+MAX_REPOSITORY = 500
 
 router = APIRouter(prefix="/v1/agents", route_class=StrictRoute, tags=["agents"])
 
@@ -32,7 +34,9 @@ async def identify(request: Request) -> model.Caller:
     if caller.run:  # the token names the agent, whatever the request says
         await (await _agents(request)).register_run(caller.name)
         return caller
-    return replace(caller, name=await (await _agents(request)).identify(caller, await _own_origin(request)))
+    origin = await _own_origin(request)
+    name = await (await _agents(request)).identify(caller, origin)
+    return replace(caller, name=name, repository=origin.repository)
 
 
 async def _own_origin(request: Request) -> Origin:
@@ -53,7 +57,10 @@ def _own_headers(request: Request) -> dict[str, str]:
 def _origin(headers: dict[str, str]) -> Origin:
     ids, name, program, directory = (headers.get(key, "") for key in ("ids", "agent", "program", "directory"))
     valid = tuple(canonical_id(id) for id in ids.split(",") if ID.fullmatch(id))
-    return Origin(ids=valid, name=name or None, program=program or None, directory=directory or None)
+    repository = printable(headers["repository"][:MAX_REPOSITORY]) if headers.get("repository") else None
+    return Origin(
+        ids=valid, name=name or None, program=program or None, directory=directory or None, repository=repository
+    )
 
 
 Service = Annotated[Agents, Depends(_agents)]

@@ -160,6 +160,7 @@ class Agents:
                 ack_within_ms=wanted.ack_within_s and 1000 * wanted.ack_within_s,
                 max_attempts=wanted.max_attempts,
                 has_tools=wanted.has_tools,
+                repository=origin.repository,
                 replace=wanted.replace or name == caller.name,
                 alive_ms=ALIVE_MS,
             )

@@ -22,7 +22,7 @@ class AgentStore:
     async def all(self, alive_ms: int) -> list[AgentView]:
         """Return all agents by name, without what they listen to. Who was seen in this time is alive."""
         rows = await self.db.run("agents.list", alive_ms=alive_ms)
-        return [AgentView(*(*agent, bool(alive), todo)) for *agent, alive, todo in rows]
+        return [AgentView(*(*agent, bool(alive), todo, awaits)) for *agent, alive, todo, awaits in rows]
 
     async def by_ids(self, ids: Collection[str]) -> dict[str, Agent]:
         """Return the agents that are known by these ids."""

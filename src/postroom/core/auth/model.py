@@ -47,6 +47,8 @@ class Caller:
     """The caller is unattended, and must not read text that is neither trusted nor approved."""
     token_id: str = ""
     """The id of its token. Unlike the name, it is never given to another token."""
+    repository: str | None = None
+    """The repository from which it says that it calls."""
 
     @property
     def is_reader(self) -> bool:

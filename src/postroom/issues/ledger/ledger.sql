@@ -80,7 +80,7 @@ with available as (
   order by priority desc, id
   limit 5000
 ), line as (
-  select id, row_number() over (partition by todos.source, lower(repository) order by priority desc, id) as place
+  select id, row_number() over (partition by todos.source, lower(ledger_issues.repository) order by priority desc, id) as place
   from todos
   left join ledger_issues on ledger_issues.subject = todos.subject
   where id in (select id from available union select waiting_id from ledger_issues where waiting_id is not null)

@@ -48,7 +48,8 @@ class Plans:
             match, fresh = await self._resolve(caller, new, named, tx)
             id = match.id
             todos = scope.limit_trust(caller, list(fresh.values()))
-            results = await self.todos.create_in(tx, [Draft(todo=todo, created_by=caller.name) for todo in todos])
+            drafts = [Draft(todo=todo, created_by=caller.name, repository=caller.repository) for todo in todos]
+            results = await self.todos.create_in(tx, drafts)
             await Dependencies(tx).mark([each.todo.id for each in results if not each.todo.linked])
             await tx.run(
                 "plans.save",

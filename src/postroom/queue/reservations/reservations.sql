@@ -11,7 +11,8 @@ select :name;
 select reservations.id, repository, path, agent, reservations.reason, todo_id, reservations.created_at,
        reservations.expires_at, {now}, todos.queue, todos.trusted
 from reservations
-left join todos on todos.id = todo_id and todos.state = 'claimed' and todos.lease_id = reservations.lease_id
+left join (select id, state, lease_id, queue, trusted from todos) as todos
+  on todos.id = todo_id and todos.state = 'claimed' and todos.lease_id = reservations.lease_id
 where {repository ilike ending} and reservations.expires_at > {now}
   and (todo_id is null or todos.id is not null)
 order by repository, agent, path;

@@ -1,5 +1,7 @@
 """What people add to a todo: approval, answers and follow-ups."""
 
+from dataclasses import replace
+
 from pydantic_core import from_json
 
 from postroom.core.auth.model import Caller
@@ -74,11 +76,12 @@ class Blocking:
         return await self.todos.after_change(caller, id, await self.todos.transaction(waive), "be unblocked")
 
     async def follow_up(self, caller: Caller, id: str, text: str, idempotency_key: str | None = None) -> Todo:
-        """Create a todo that continues another one: same queue, subject and trust."""
+        """Create a todo that continues another one: same queue, subject, repository and trust."""
         todo = await self.todos.get(caller, id)
         refuse_effect(todo)
         new = follow_up_of(todo, text, idempotency_key=idempotency_key)
-        [created] = await self.todos.create(caller, [new], source=todo.source)
+        creator = replace(caller, repository=todo.repository)
+        [created] = await self.todos.create(creator, [new], source=todo.source)
         return created.todo
 
 

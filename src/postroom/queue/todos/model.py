@@ -35,6 +35,8 @@ class Attempt:
     ended_at: Time
     outcome: Literal["failed", "released", "asked", "expired"]
     note: str
+    directory: str | None = None
+    """The folder in which its owner worked, and may have left files."""
 
 
 @dataclass
@@ -135,6 +137,8 @@ class Todo:
     linked: Annotated[bool, Field(exclude=True)] = False
     """It has predecessors or dependents, or is a step of a plan."""
     merge_state: Annotated[MergeState | None, Field(exclude=True)] = None
+    repository: str | None = None
+    """The repository in which it was created, if a command or an agent program did that."""
     followed_by: str | None = None
     """Not a column: the todo that waits for the end of this one. It has the news that came meanwhile."""
     attempts: tuple[Attempt, ...] = ()
@@ -223,6 +227,7 @@ class Todo:
             "trusted": self.trusted,
             "approved_by": self.approved_by,
             "approved_at": None if self.approved_at is None else show_time(self.approved_at),
+            "repository": self.repository,
             "followed_by": self.followed_by,
             "attempts": render(list(self.attempts)) if self.attempts else [],
             "next_retry_at": None if self.next_retry_at is None else show_time(self.next_retry_at),

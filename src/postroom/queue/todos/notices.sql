@@ -1,86 +1,96 @@
--- Messages about todos. See todos.sql for the marks in braces.
+-- News for those who wait. See todos.sql for the marks in braces.
+-- Each part selects: the kind of news, its recipient, what tells one occurrence from the next, the id of the todo or
+-- message, its queue, its title, the agent concerned, and a note.
 
--- name: end
--- A notice ends when somebody claims from its queue or attaches for it, when no work is left there, and when the clock was
--- set back.
-delete from notices
-where sent_at > {now} or exists (select 1 from todos where state = 'claimed' and todos.queue = notices.queue and claimed_at >= sent_at)
-  or exists (
-    select 1 from subscriptions join agents on name = subscriptions.agent
-    where kind = 'queue' and topic = notices.queue and attached_at >= sent_at
-  )
-  or not exists (
-    select 1 from todos
-    where todos.queue = notices.queue and state = 'pending' and available_at is null and assignee is null
-  )
-returning message_id;
+-- fragment: unsent
+-- The rows of `news` that have no message yet, with the queues of each recipient's token.
+select kind, recipient, key, id, queue, title, agent, note,
+       (select tokens.queues from agents join tokens on tokens.name = agents.token where agents.name = recipient)
+from (select *, substr(kind || ':' || id || ':' || recipient || ':' || occurrence, 1, 256) as key from news) as keyed
+where (select 1 from messages where client_id = 'todos' and idempotency_key = key) is null;
 
--- name: due
--- Queues that give out work, and the subscriber whose turn it is: one that waits for work before others, first the one that
--- was attached last, then one after the other. PostgreSQL would plan a second `exists` as a join with all pending todos.
-select queues.name, notices.message_id, (
-  select count(*) from (
-    select 1 from todos
-    where queue = queues.name and state = 'pending' and available_at is null and assignee is null
-    limit 100
-  ) as few
-), (
-  select subscriptions.agent from subscriptions join agents on agents.name = subscriptions.agent
-  where kind = 'queue' and topic = queues.name and endpoint_id is not null
-    and not exists (select 1 from todos where state = 'claimed' and owner = agents.name)
-    and not exists (select 1 from todos where state = 'done' and completed_at > {now} - 10000 and owner = agents.name)
-  order by coalesce(status, 'is idle') <> 'is idle', case when notices.queue is null then -attached_at end,
-           subscriptions.agent > notices.agent desc, agents.name
-  limit 1
-)
-from queues
-left join notices on notices.queue = queues.name
-where not paused and (next_at is null or next_at <= {now})
-  and case when exists (select 1 from subscriptions where kind = 'queue' and topic = queues.name) then (
-    select true from todos
-    where todos.queue = queues.name and state = 'pending' and available_at is null and assignee is null
-    order by priority desc, id
-    limit 1
-  ) end
-  and (max_running is null or max_running > (
-    select count(*) from todos where todos.queue = queues.name and state = 'claimed'
-  ));
+-- fragment: changed
+todos where (assignee is not null or reason is not null) and updated_at > :since and queue <> '_outbox';
 
--- name: record
--- Of several daemons, only one gets a row back, and sends. Nobody claimed: again after 1, 5, 20, then each 60 minutes.
-insert into notices (queue, message_id, agent, tries, sent_at, next_at)
-values (:queue, :message_id, :agent, 1, {now}, {now} + 60000)
-on conflict (queue) do update
-set message_id = excluded.message_id, agent = excluded.agent, tries = notices.tries + 1, sent_at = excluded.sent_at,
-    next_at = excluded.sent_at + 60000 * case notices.tries when 1 then 5 when 2 then 20 else 60 end
-where notices.next_at <= excluded.sent_at
-returning queue;
+-- fragment: readers
+-- The agents that read mail. That of a worker or a script would only pile up.
+(select name from agents where name <> 'admin' and (endpoint_id is not null or program is not null));
+
+-- fragment: woken
+-- The agents that learn of their todos through queue/waking/, now or when they are started again.
+(select name from agents where coalesce(adapter, endpoint_id) <> 'webhook');
+
+-- fragment: lost
+-- A todo that was cancelled while it was claimed has no record of that attempt.
+select 'cancelled', owner, cast(claimed_at as text), id, queue, title, owner, note
+from {notices.changed} and coalesce(reason, '') = 'cancelled' and dismissed_at is null and owner in {notices.readers}
+  and not exists (select 1 from attempts where todo_id = todos.id and attempts.claimed_at = todos.claimed_at)
+union all
+select 'taken_back', attempts.owner, attempts.lease_id, id, queue, title, attempts.owner, attempts.note from attempts
+join todos on id = todo_id
+where ended_at > :since and cause = 'taken_back' and attempts.owner in {notices.readers};
+
+-- name: lost_todos
+select * from (
+  with news (kind, recipient, occurrence, id, queue, title, agent, note) as ({notices.lost})
+  {notices.unsent}
+) as unsent;
 
 -- name: news
--- News of the last ten minutes that has no message yet: work was given to an agent, has ended that an agent gave away, or is
--- a dead letter, for each subscriber, with the queues of its token. The key of its message shows that it was sent.
-select news, recipient, allowed, key, id, queue, title, state, owner, note
-from (
-  select *, news || ':' || id || ':' || recipient || ':' || case news when 'given' then '' else cast(claimed_at as text) end as key
-  from (
-    select *, case news when 'given' then assignee when 'ended' then created_by else subscriber end as recipient
-    from todos
-    cross join (
-      select 'given' as news, null as subscriber, null as allowed
-      union all
-      select 'ended', null, null
-      union all
-      select 'dead', subscriptions.agent, tokens.queues from subscriptions
-      join agents on agents.name = subscriptions.agent
-      left join tokens on tokens.name = agents.token
-      where kind = 'channel' and topic = 'dead-letters'
-    ) as listeners
-    where (assignee is not null or reason is not null) and updated_at > {now} - 600000 and queue <> '_outbox' and case news
-      when 'given' then state = 'pending' and blocked is null and assignee <> created_by
-      when 'ended' then (state = 'done' or reason in ('exhausted', 'refused')) and assignee is not null
-        and owner <> created_by and exists (select 1 from agents where name = created_by)
-      else reason in ('exhausted', 'refused')
-    end
-  ) as notified
-) as keyed
-where not exists (select 1 from messages where client_id = 'todos' and idempotency_key = key);
+select * from (
+  with news (kind, recipient, occurrence, id, queue, title, agent, note) as (
+    select 'given', assignee, '', id, queue, title, owner, note
+    from {notices.changed} and coalesce(blocked, state) = 'pending' and assignee <> created_by and assignee not in {notices.woken}
+    union all
+    select 'ended', created_by, cast(claimed_at as text), id, queue, title, owner, case when state <> 'done' then coalesce(note, '') end
+    from {notices.changed} and coalesce(reason, state) in ('done', 'exhausted', 'refused') and assignee is not null
+      and owner <> created_by and created_by in (select name from agents)
+    union all
+    select 'dead', agent, cast(claimed_at as text), id, queue, title, owner, note
+    from subscriptions cross join {notices.changed} and coalesce(reason, '') in ('exhausted', 'refused')
+      and subscriptions.kind = 'channel' and topic = 'dead-letters'
+    union all
+    {notices.lost}
+    union all
+    select 'abandoned', created_by, attempts.lease_id, id, queue, title, attempts.owner, attempts.note from attempts
+    join todos on id = todo_id
+    where ended_at > :since and (cause = 'exit' or (outcome = 'expired' and attempts.owner in {notices.readers}))
+      and state <> 'done' and attempts.owner <> created_by and created_by in {notices.readers}
+    union all
+    select 'prompted', created_by, cast(status_since as text), id, queue, title, owner, null from agents
+    join todos on id = {holders.last_claim}
+    where endpoint_id is not null and substr(status, 1, 5) = 'asks:' and status_since < {now} - :prompt_ms
+      and owner <> created_by and created_by in {notices.readers}
+    union all
+    -- Unless other news has woken the holder since, for which a plan takes a tick.
+    select 'steps_ended', owner, cast(ended_at as text), id, queue, title, owner, null from (
+      select id, queue, title, owner, (select max(step.updated_at) from {holders.steps} and step.blocked is null) as ended_at
+      from agents
+      join todos on id = {holders.last_claim}
+      where endpoint_id is not null and coalesce(status, 'is idle') = 'is idle' and not {holders.awaits_steps}
+    ) as holders
+    where case when ended_at < {now} - 2000 then not exists (
+      select 1 from messages
+      where seq > (select max(seq) from messages) - 1000 and recipient = owner and created_at >= ended_at and kind = 'status.update'
+    ) end
+    union all
+    -- Postroom is no reader, so a notice that fails causes no other.
+    select 'undelivered', created_by, agent, id, null, null, agent, coalesce(last_error, reason) from deliveries
+    join messages on id = message_id
+    where state = 'failed' and updated_at > :since and reason <> 'cancelled' and created_by in {notices.readers}
+  )
+  {notices.unsent}
+) as unsent;
+
+-- name: withdraw_given
+-- An agent that is woken gets its todos one at a time, instead of what was left for it before it was attached.
+update deliveries set state = 'failed', reason = 'cancelled', due_at = null, updated_at = {now}
+where due_at is not null and state = 'pending' and agent in {notices.woken} and (
+  select client_id = 'todos' and kind = 'task.assign' and created_by = 'postroom' from messages where id = message_id
+);
+
+-- name: clock
+select {now}, (select news_read_at from clock);
+
+-- name: mark_read
+update clock set news_read_at = :read_at;

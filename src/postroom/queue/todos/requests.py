@@ -84,6 +84,7 @@ class Draft:
     created_by: str
     source: str | None = None
     event_id: str | None = None
+    repository: str | None = None
     id: str = field(init=False)
     """The client's, or a new one. It makes a repeated insert idempotent."""
 
@@ -93,7 +94,7 @@ class Draft:
     def row(self) -> dict[str, Any]:
         """Return the values to insert."""
         origin = {"created_by": self.created_by, "source": self.source, "event_id": self.event_id}
-        row = {**vars(self.todo), "id": self.id, **origin}
+        row = {**vars(self.todo), "id": self.id, "repository": self.repository, **origin}
         del row["on_failure"], row["wait_for"]
         if row.pop("after"):
             row["linked"] = True
@@ -106,7 +107,7 @@ class Draft:
         return Todo(
             self.id, new.queue, new.title, new.kind, self.source, self.event_id, payload, new.priority or 0,
             new.assignee, None, "pending", None, 0, 0, None, None, None, None, None, None, None, None, None, None, None,
-            self.created_by, 0, 0, None, None, trusted=new.trusted,
+            self.created_by, 0, 0, None, None, trusted=new.trusted, repository=self.repository,
         )  # fmt: skip
 
 
@@ -178,3 +179,9 @@ class Outcome(Ending):
     id: Id
     outcome: Literal["done", "failed", "released", "asked"] = "done"
     """`asked` blocks the todo until a person answers the question in `note`."""
+
+
+class TakenBack(Outcome):
+    """A release in the place of the owner."""
+
+    cause: Literal["taken_back"] = "taken_back"

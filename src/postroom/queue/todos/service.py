@@ -21,7 +21,7 @@ from postroom.queue.todos.dependencies import Dependencies, check_graph
 from postroom.queue.todos.leases import WHOLE_ID_LENGTH, Leases
 from postroom.queue.todos.model import Created, Held, Page, Todo
 from postroom.queue.todos.reader import TodoReader
-from postroom.queue.todos.requests import Changes, Claim, Draft, NewTodo, Outcome, TodoFilter
+from postroom.queue.todos.requests import Changes, Claim, Draft, NewTodo, TakenBack, TodoFilter
 from postroom.queue.todos.retention import Retention
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import Observer, TodoTransaction, Transition, Transitions
@@ -100,7 +100,10 @@ class Todos:
         names = {todo.queue for todo in new}
         await self.check_new(caller, new)
         await self.add_queues(names)
-        drafts = [Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id) for todo in new]
+        drafts = [
+            Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id, repository=caller.repository)
+            for todo in new
+        ]
         created: list[Created] = []
         if not (any(todo.after for todo in new) or self.transitions.is_observed("created", names)):
             created = [await self.create_one(drafts[0])] if len(drafts) == 1 else await self.store.try_insert(drafts)
@@ -161,6 +164,11 @@ class Todos:
         """Return what the caller has still to finish or to release."""
         return await self.reader.held(caller.name)
 
+    async def held_without_steps(self, caller: Caller) -> list[Held]:
+        """Return what the caller holds, apart from the todos that wait for steps which it has handed out."""
+        waiting = await self.store.awaiting_steps(caller.name)
+        return [held for held in await self.held(caller) if held.id not in waiting]
+
     async def claim(self, caller: Caller, id: str, lease_s: int | None = None, *, claim_key: str | None = None) -> Todo:
         """Claim this todo, if it is pending and its queue gives out work. Who holds it already gets it again."""
         todo = await self.get(caller, id)
@@ -188,7 +196,7 @@ class Todos:
         return await self.after_change(caller, id, False, "be retried", lambda todo: todo.state == "pending")
 
     async def cancel(self, caller: Caller, id: str, reason: str = "") -> Todo:
-        """End a todo for good. Its owner learns so at the next heartbeat."""
+        """End a todo for good. Its owner learns so from a notice, or at the next heartbeat."""
         id = await self.check_creator(caller, id, allow_effect=True)
         note = f"cancelled by {caller.name}" + (f": {reason}" if reason else "")
         changed = bool(
@@ -225,11 +233,11 @@ class Todos:
         return await self.after_change(caller, id, changed, "be dismissed", lambda todo: todo.reason == "cancelled")
 
     async def take_back(self, caller: Caller, id: str) -> Todo:
-        """Release a todo in the place of its owner, who learns so at the next heartbeat."""
+        """Release a todo in the place of its owner, who learns so from a notice, or at the next heartbeat."""
         id = await self.check_creator(caller, id)
         [todo] = await self.reader.get(id, caller.name)
         lease_id = (todo.state == "claimed" and todo.lease_id) or ""
-        outcome = Outcome(id=id, lease_id=lease_id, outcome="released", note=f"{caller.name} took it back")
+        outcome = TakenBack(id=id, lease_id=lease_id, outcome="released", note=f"{caller.name} took it back")
         [refusal] = await self.leases.finish(caller, [outcome])
         return await self.after_change(caller, id, refusal is None, "be released")
 

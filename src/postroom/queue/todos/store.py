@@ -93,6 +93,7 @@ class TodoStore:
                 "event_id": todo.event_id, "payload": todo.payload, "priority": todo.priority,
                 "assignee": todo.assignee, "max_attempts": new.max_attempts, "delay_s": new.delay_s,
                 "available_at": new.available_at, "trusted": todo.trusted, "created_by": todo.created_by,
+                "repository": todo.repository,
             })  # fmt: skip
         try:
             name, values = ("insert_one", rows[0]) if len(rows) == 1 else ("insert", {"rows": rows})
@@ -184,7 +185,7 @@ class TodoStore:
     async def undo_claim(self, ids: Sequence[str], lease_id: str | None) -> list[Row]:
         """Give back the todos of one claim, unless it has been repeated meanwhile."""
         rows = await self.db.run("todos.undo_claim", ids=ids, lease_id=lease_id)
-        return await self._end("released", rows)
+        return await self._end("released", rows, cause="undone")
 
     async def queues_with_room(self, queues: Collection[str]) -> list[str]:
         """Return the queues that give out work, and let nobody else pass their limits until the transaction ends."""
@@ -247,12 +248,17 @@ class TodoStore:
                     await self.db.run(f"todos.move_{part}", by_ms=gap_ms)
 
     async def renew(self) -> None:
-        """Prolong the leases of agents that have worked."""
+        """Prolong the leases of agents that have worked, or that wait for something."""
         await self.db.run("todos.renew")
+        await self.db.run("holders.keep_waiting")
+
+    async def awaiting_steps(self, owner: str) -> set[str]:
+        """Return the ids of the owner's todos for which it has created others that are still under way."""
+        return {id for (id,) in await self.db.run("holders.awaiting_steps", owner=owner)}
 
     async def give_back(self, gone: Collection[str]) -> list[Row]:
         """Take all todos from agents that have gone, and return them."""
-        return await self._end("released", await self.db.run("todos.give_back", gone=gone))
+        return await self._end("released", await self.db.run("todos.give_back", gone=gone), cause="exit")
 
     async def remind(self) -> list[tuple[str, str]]:
         """Give ten minutes more to agents that hold a todo and do nothing, once; return each todo's id and owner."""
@@ -332,9 +338,12 @@ class TodoStore:
         await self.db.run("todos.record", rows=[outcome for outcome in outcomes if outcome["id"] in ended])
         return changed
 
-    async def _end(self, outcome: str, rows: Sequence[Row]) -> list[Row]:
+    async def _end(self, outcome: str, rows: Sequence[Row], cause: str | None = None) -> list[Row]:
         """Keep what the next attempts should know about leases that have ended by themselves."""
-        ended = [{"id": id, "outcome": outcome, "lease_id": lease, "note": note} for id, *_, lease, note in rows]
+        ended = [
+            {"id": id, "outcome": outcome, "lease_id": lease, "note": note, "cause": cause}
+            for id, *_, lease, note in rows
+        ]
         if ended:
             await self.db.run("todos.record", rows=ended)
         return [row[:4] for row in rows]

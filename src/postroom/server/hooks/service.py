@@ -11,9 +11,10 @@ from postroom.agents.identity.model import Origin, local_reach
 from postroom.agents.identity.service import Agents
 from postroom.agents.messages.service import Messages
 from postroom.core.auth.model import Caller
-from postroom.core.db import Database
+from postroom.core.db import Change, Database
 from postroom.core.ids import new_id
 from postroom.errors import PostroomError
+from postroom.queue.todos.notices import Notices
 from postroom.queue.todos.service import Todos
 from postroom.server.hooks.model import Event, Said, Session
 
@@ -27,12 +28,19 @@ class Hooks:
     """Answers the hooks. Each one is also a sign of life."""
 
     def __init__(
-        self, db: Database, agents: Agents, messages: Messages, todos: Todos, missed_stops: MissedStops
+        self,
+        db: Database,
+        agents: Agents,
+        messages: Messages,
+        todos: Todos,
+        notices: Notices,
+        missed_stops: MissedStops,
     ) -> None:
         self.db = db
         self.agents = agents
         self.messages = messages
         self.todos = todos
+        self.notices = notices
         self.missed_stops = missed_stops
         self.origins: dict[str, Origin] = {}
         """Where each session runs. To look that up can take longer than all the rest."""
@@ -61,6 +69,7 @@ class Hooks:
             if event == "UserPromptSubmit" and said.prompt and "[postroom" not in said.prompt:
                 session.turns = 0
                 await self.messages.resume(caller.name)
+                await self.notices.waker.forgive(caller.name)
             if said.permission_mode == "bypassPermissions" or (not said.permission_mode and inbox != session.inbox):
                 inbox = None  # in a session that asks for no permission, a message by the socket would open a dialog
             session.inbox, session.brought, session.working, lines = inbox, [], 1, []
@@ -69,6 +78,7 @@ class Hooks:
                 session = Session(id=said.session, inbox=inbox)
                 lines = [f"On Postroom you are {caller.name}."]
             elif with_mail and (event != "Stop" or session.turns < MOST_TURNS):
+                await self.notices.news.send_lost_todos()
                 found = (await self.messages.read_inbox(caller, limit=MOST)).messages
                 session.brought = [message.id for message in found]
                 lines = [plain(message, LONGEST) for message in found]
@@ -84,20 +94,23 @@ class Hooks:
                 await self.db.run("sessions.save", agent=caller.name, memory=vars(session), **vars(session))
                 place = {"reach": local_reach(), "endpoint_id": new_id("ep")}
                 await self.db.run("sessions.attach" if inbox else "sessions.detach", agent=caller.name, **place)
+                status = "is working" if session.working else "is idle"
+                await self.db.run("sessions.set_status", agent=caller.name, status=status)
+                self.db.signals.publish([Change(f"agent:{caller.name}")])
             return "\n\n".join(lines)
 
     async def _mention_work(self, caller: Caller, event: Event, session: Session) -> list[str]:
         """Ask once about a todo that is not finished when a turn ends; else say once that a queue has work."""
-        held = await self.todos.held(caller)
         if event == "Stop":
+            held = await self.todos.held_without_steps(caller)
             if not held or held[0].lease_id in session.mentioned:
                 return []
             session.mentioned = [held[0].lease_id]
             return [
                 f"[postroom] You have claimed the todo {held[0].id} with the lease {held[0].lease_id}, and it is not "
-                "finished. Call complete, fail or release. If you wait for something, just end your turn again."
+                "finished. Call complete, ask, fail or release. If you wait for something, end your turn again."
             ]
-        if held or event == "SessionStart":
+        if event == "SessionStart" or await self.todos.held(caller):
             return []
         rows = await self.db.run("sessions.queues", agent=caller.name)
         known, session.mentioned = session.mentioned, [queue for (queue,) in rows if caller.may_use(queue)]

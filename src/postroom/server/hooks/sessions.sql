@@ -17,15 +17,22 @@ where name = :agent and (endpoint_id is null or address = '{}')
 returning name;
 
 -- name: detach
-update agents set adapter = null, address = null, endpoint_id = null
+update agents set adapter = null, address = null, endpoint_id = null, status = null, status_since = null
 where name = :agent and adapter is not null and address = '{}';
+
+-- name: set_status
+-- Hooks come with the plugin that has the tools. A message that has waited for the end of the turn is due now.
+update agents
+set status = :status, status_since = case when status = :status then status_since else {now} end, has_tools = true,
+    look_at = case when waiting_for is not null then {now} else look_at end
+where name = :agent and adapter is not null and endpoint_id is not null;
 
 -- name: queues
 -- The queues with work for an agent that gets no notices of them.
 select name from queues
-where not paused and name <> '_outbox' and exists (
+where {todos.has_room} and name <> '_outbox' and exists (
     select 1 from todos
-    where queue = queues.name and state = 'pending' and available_at is null and (assignee is null or assignee = :agent)
+    where queue = queues.name and {todos.claimable} and (assignee is null or assignee = :agent)
   )
   and not exists (select 1 from subscriptions where kind = 'queue' and topic = queues.name and agent = :agent)
 order by name;

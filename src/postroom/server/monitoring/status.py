@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib.metadata import version
 
 from postroom.agents.delivery.tmux import find_commands
@@ -22,6 +22,7 @@ from postroom.runners.service import Runners
 from postroom.server.monitoring.background import Background
 from postroom.server.monitoring.health import Ticker
 from postroom.server.monitoring.model import MailStatus, QueueStatus, Status
+from postroom.server.monitoring.stalls import explain_wait, find_stalled_agents
 from postroom.sources.polling.model import PollState
 from postroom.sources.polling.service import Polling
 from postroom.sources.registry import Sources
@@ -80,6 +81,7 @@ class Monitor:
             for kind, name, what, why, since, fix in await self.db.run("status.stuck"):
                 agents = [await self.messages.agents.get(name)] if kind == "agent" else []
                 problems.append(Problem(kind, name, what, why, since, (await find_commands(agents)).get(name) or fix))
+            problems += await find_stalled_agents(self.db)
             problems += await self._runner_problems()
             problems += await self.issues.problems()
             problems += [problem for check in self.checks for problem in check()]
@@ -181,19 +183,29 @@ class Monitor:
         problems = []
         for name, queue in queues.items():
             if queue.oldest_at and queue.oldest_at < now - STUCK_AFTER_MS and not queue.running and not queue.paused:
-                why = "no agent listens to it" if name in unheard else "the agents that listen to it do not claim them"
-                what = f"{_count(queue.waiting, 'todo')} waiting in {name}"
-                fix = f"postroom run --queue {name} -- claude" if name in unheard else AGENTS
-                for runner in self.runners.list_runners():
-                    if name in runner.queues:
-                        why, fix = f"{runner.name} {runner.state}", "postroom runner list"
-                problems.append(Problem("work", name, what, why, queue.oldest_at, fix, unheard.get(name)))
+                problems += await self._stuck_queue(queue, unheard.get(name))
         for name, count, since, note in await self.db.run("status.dead"):
             if name in queues:
                 what, why = f"{_count(count, 'todo')} dead in {name}", note.partition("\n")[0]
                 fix = f"postroom todo list --queue {name} --state dead"
                 problems.append(Problem("dead", name, what, why, since, fix, count=count))
         return problems
+
+    async def _stuck_queue(self, queue: QueueStatus, idle_agent: str | None) -> list[Problem]:
+        """Name what the first todo that has waited for long waits for. Its time before it was claimable is left out."""
+        name = queue.queue
+        rows = await self.db.run("status.first_stuck", queue=name, stuck_ms=STUCK_AFTER_MS)
+        if not rows:
+            return []
+        what = f"{_count(queue.waiting, 'todo')} waiting in {name}"
+        fix = f"postroom run --queue {name} -- claude"
+        problem = Problem("work", name, what, "no agent listens to it", queue.oldest_at, fix, idle_agent)
+        if reasons := await explain_wait(self.db, rows[0][0], name):
+            problem = replace(problem, why="; ".join(reasons), fix=AGENTS, agent=None)
+        for runner in self.runners.list_runners():
+            if name in runner.queues:
+                problem = replace(problem, why=f"{runner.name} {runner.state}", fix="postroom runner list")
+        return [problem]
 
 
 def _stuck_effects(stuck: Stuck, machines: list[Machine]) -> Problem:

@@ -22,6 +22,15 @@ select queue, 'dead', count(*), null from todos
 where reason is not null and reason <> 'cancelled' and id > ''
 group by queue;
 
+-- name: first_stuck
+-- A todo that was unblocked or answered a moment ago is not stuck, however old it is. One that is released again and again is.
+select id from todos
+where queue = :queue and {todos.claimable} and (updated_at < {now} - :stuck_ms or exists (
+  select 1 from attempts where todo_id = todos.id and attempts.claimed_at = todos.claimed_at and {wakes.was_given_up}
+))
+order by priority desc, id
+limit 1;
+
 -- name: dead
 -- For each queue its dead letters of the last day: how many, since when, and the note of the newest.
 select queue, number, oldest_at, (

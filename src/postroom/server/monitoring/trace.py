@@ -10,6 +10,7 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 from postroom.runners.service import Runners
 from postroom.server.monitoring.model import Step, Trace
+from postroom.server.monitoring.stalls import explain_wait
 from postroom.server.monitoring.story import Story
 from postroom.sources.model import Event
 from postroom.sources.service import Webhooks
@@ -91,11 +92,8 @@ class Tracer:
         if todo.claimed_at and todo.claimed_at not in {attempt.claimed_at for attempt in todo.attempts}:
             steps.append(Step(todo.claimed_at, "claimed", todo.id, todo.owner))
         worked = [(attempt.claimed_at, attempt.ended_at) for attempt in todo.attempts]
-        until = todo.updated_at if todo.reason else todo.claimed_at if todo.state in ("claimed", "done") else None
-        notices = await self.db.run("trace.notices", todo_id=todo.id, queue=f"queue:{todo.queue}")
-        for at, message, agent, standing in notices:
-            if todo.created_at <= at <= (until or at) and not any(start < at < end for start, end in worked):
-                steps.append(Step(at, "notified", message, agent, standing))
+        for at, message, agent, standing in await self.db.run("trace.notices", todo_id=todo.id):
+            steps.append(Step(at, "notified", message, agent, standing))
         for run in await self.runners.list_runs(todo_id=todo.id):
             facts = f"branch {run.branch}" if run.branch else "", f"session {run.session}" if run.session else ""
             steps.append(Step(run.started_at, "ran", run.id, run.agent, ", ".join(filter(None, facts))))
@@ -130,11 +128,14 @@ class Tracer:
             return f"{todo.queue} is paused"
         if not await self.todos.has_room(todo.queue):
             return f"{todo.queue} runs as many todos as it may"
-        if todo.assignee:
+        runners = {each.name: each.state for each in self.runners.list_runners() if todo.queue in each.queues}
+        if todo.assignee in runners:
             return f"for {todo.assignee}"
-        listeners = await self.db.run("trace.listeners", queue=todo.queue)
-        listeners += [(each.name, each.state) for each in self.runners.list_runners() if todo.queue in each.queues]
-        return "; ".join(f"{name} {doing}" for name, doing in listeners) or f"no agent listens to {todo.queue}"
+        reasons = await explain_wait(self.db, todo.id, todo.queue)
+        if todo.assignee:
+            return "; ".join([f"for {todo.assignee}", *reasons])
+        reasons += [f"{name} {state}" for name, state in runners.items()]
+        return "; ".join(reasons) or f"no agent listens to {todo.queue}"
 
     async def _delivery_steps(self, delivery: Delivery) -> list[Step]:
         """Return what happened to a message on its way to one agent."""

@@ -8,22 +8,14 @@ where id in (select event_id from event_todos where todo_id = :todo_id)
 order by received_at;
 
 -- name: notices
--- The agents that were notified of a todo or its queue, with the state of each message.
+-- The agents that were notified of a todo, with the state of each message.
 select messages.created_at, messages.id, agent, coalesce(last_error, reason, case
   when state in ('pending', 'sending') then 'queued' when state = 'awaiting_ack' then 'delivered' else state
 end) from messages
 join deliveries on message_id = messages.id
-where correlation_id in (:todo_id, :queue)
+where messages.id in (
+  select message_id from wakes where todo_id = :todo_id
+  union
+  select id from messages where correlation_id = :todo_id and kind = 'task.assign'
+)
 order by messages.seq;
-
--- name: listeners
--- The agents that may be notified next, and why they were not yet.
-select name, case
-  when exists (select 1 from todos where state = 'claimed' and owner = name) then 'works on another todo'
-  when endpoint_id is null then 'is away'
-  else coalesce(waiting_for, status, 'is idle')
-end
-from subscriptions
-join agents on name = agent
-where kind = 'queue' and topic = :queue
-order by name;

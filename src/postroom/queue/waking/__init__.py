@@ -1,0 +1,1 @@
+"""Wakes idle agents while there are todos that they can claim."""

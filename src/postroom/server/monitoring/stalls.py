@@ -1,0 +1,54 @@
+"""Explains why attached agents do not work on a todo, and lists the agents that need a person for that reason."""
+
+import json
+from typing import NamedTuple
+
+from postroom.core.auth.model import matches_queue
+from postroom.core.db import Database
+from postroom.core.problem import Problem
+
+IDLE_HOLDER_MS = 60_000
+"""How long an agent may be idle with a todo, and wait for nothing, before that is a problem."""
+
+
+class _Taker(NamedTuple):
+    """An agent that a todo is meant for."""
+
+    name: str
+    is_attached: bool
+    allowed_queues: str | None
+    status: str | None
+    holds_todo: bool
+    awaits: str | None
+    has_given_up: bool
+    ignored_notices: int
+
+
+async def explain_wait(db: Database, todo_id: str, queue: str) -> list[str]:
+    """Return a sentence for the assignee of a claimable todo, or else for each agent that listens to its queue."""
+    takers = [_Taker(*row) for row in await db.run("stalls.takers", id=todo_id)]
+    return [f"{taker.name} {_describe(taker, queue)}" for taker in takers]
+
+
+async def find_stalled_agents(db: Database) -> list[Problem]:
+    """Return the agents that have gone with work left for them, leave their work unclaimed, or are idle with it."""
+    rows = await db.run("stalls.agents", idle_ms=IDLE_HOLDER_MS)
+    return [Problem("agent", name, what, why, since, fix) for name, what, why, since, fix in rows]
+
+
+def _describe(taker: _Taker, queue: str) -> str:
+    if taker.allowed_queues and not matches_queue(json.loads(taker.allowed_queues), queue):
+        return "has a token that may not use this queue"
+    if taker.holds_todo and taker.status in (None, "is working"):
+        return "works on another todo"
+    if not taker.is_attached:
+        return "is away"
+    if taker.status not in (None, "is idle"):
+        return str(taker.status)
+    if taker.has_given_up:
+        return "has released it"
+    if taker.holds_todo:
+        return f"holds another todo, and waits for {taker.awaits}" if taker.awaits else "is idle with another todo"
+    if taker.ignored_notices:
+        return "has not taken the work that it was told of"
+    return "is idle"

@@ -1,0 +1,41 @@
+-- name: takers
+select takers.name, endpoint_id is not null, tokens.queues, coalesce(waiting_for, status), todos.id is not null,
+       case when todos.id is not null then {holders.awaits} end,
+       exists (
+         select 1 from attempts
+         where todo_id = :id and attempts.owner = agents.name and ended_at >= attached_at and {wakes.was_given_up}
+       ),
+       (select count(*) from wakes where wakes.endpoint_id = agents.endpoint_id and is_unproductive and wakes.state <> 'open')
+from (
+  select assignee as name from todos where id = :id and assignee is not null
+  union all
+  select agent from subscriptions
+  where kind = 'queue' and topic = (select queue from todos where id = :id and assignee is null)
+) as takers
+left join agents on agents.name = takers.name
+left join tokens on tokens.name = agents.token
+left join todos on todos.id = {holders.last_claim}
+order by takers.name;
+
+-- name: agents
+-- Who, what, why, since when, and a command that helps.
+select name, name || ' has gone, and work waits for it', title, seen_at,
+       'postroom run --name ' || name || ' -- ' || coalesce(program, 'claude')
+from agents
+join todos on id = (select id from todos where assignee = name and {todos.claimable} order by queue, priority desc, id limit 1)
+where endpoint_id is null and adapter <> 'webhook'
+union all
+select name, name || ' was told of a todo, and has not taken it', min(title), min(sent_at), 'postroom trace ' || min(id)
+from agents
+join wakes on wakes.endpoint_id = agents.endpoint_id and is_unproductive and wakes.state in ('ignored', 'closed')
+join (select id, title, queue, {todos.claimable} as is_claimable from todos) as told on id = todo_id
+where is_claimable and sent_at < {now} - :idle_ms and {holders.last_claim} is null
+  and exists (select 1 from queues where queues.name = told.queue and {todos.has_room})
+group by name
+union all
+select name, name || ' is idle, and has not finished its todo', title, status_since, 'postroom send ' || name || ' "Go on."'
+from agents
+join todos on id = {holders.last_claim}
+where endpoint_id is not null and status = 'is idle' and status_since < {now} - :idle_ms and claimed_at < {now} - :idle_ms
+  and {holders.awaits} is null
+order by 1;
