@@ -34,16 +34,12 @@ class Notices:
                 changed.clear()
                 started_at = time.monotonic()
                 try:
-                    await self._send()
+                    await self.tick()
                 except Exception as error:
                     logger.info("notices wait for the next tick: %s", error)
                 await asyncio.sleep(min(PAUSE_FACTOR * (time.monotonic() - started_at), MAX_PAUSE_S))
 
     async def tick(self) -> None:
-        """Send what has become due with time, or whose signal was lost."""
-        await self._send()
-        await self.waker.watch_turns()
-
-    async def _send(self) -> None:
+        """Send what is due, and withdraw what is no longer true."""
         await self.news.send()
         await self.waker.reconcile()

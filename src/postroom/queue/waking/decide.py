@@ -63,7 +63,7 @@ def is_foreign(agent: Listener, todo: Candidate) -> bool:
 def _next_state(wake: Wake, snapshot: Snapshot, offered: Counter[str]) -> WakeState:
     agent = snapshot.agents.get(wake.agent)
     todo = snapshot.todos.get(wake.todo_id)
-    if agent is None or agent.endpoint_id != wake.endpoint_id or not agent.is_available:
+    if agent is None or agent.launch != wake.launch or not agent.is_available:
         return "closed"
     if todo is None or todo.claimed_at != wake.todo_claimed_at or not _is_for(agent, todo):
         return "closed"

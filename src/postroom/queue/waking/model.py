@@ -26,7 +26,8 @@ class Listener:
     """An attached agent."""
 
     name: str
-    endpoint_id: str
+    launch: str
+    """Differs each time the agent is started."""
     repository: str | None = None
     has_tools: bool | None = None
     attached_at: int = 0
@@ -75,7 +76,7 @@ class Wake:
 
     message_id: str
     agent: str
-    endpoint_id: str
+    launch: str
     todo_id: str
     todo_claimed_at: int | None = None
     """The todo's last claim before the notice."""

@@ -34,10 +34,6 @@ class Waker:
             if decision.new or not decision.changes:
                 return
 
-    async def watch_turns(self) -> None:
-        """Have the state of the agents refreshed that may be about to become idle."""
-        await self._db.run("wakes.watch_turns")
-
     async def forgive(self, agent: str) -> None:
         """End an agent's backoff, since its person has spoken to it."""
         await self._db.run("wakes.forgive", agent=agent)
@@ -68,7 +64,7 @@ async def _send(agent: Listener, todo: Candidate, tx: Transaction) -> list[Chang
         "wakes.add",
         message_id=message.id,
         agent=agent.name,
-        endpoint_id=agent.endpoint_id,
+        launch=agent.launch,
         todo_id=todo.id,
         claimed_at=todo.claimed_at,
     )

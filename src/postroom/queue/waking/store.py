@@ -53,9 +53,9 @@ class WakeStore:
 
     async def _credit_work(self, now: int) -> None:
         since = min(self._credited_at or now - FIRST_LOOKBACK_MS, now) - OVERLAP_MS
-        endpoints = [id for (id,) in await self._db.run("wakes.unproductive")]
-        if endpoints:
-            await self._db.run("wakes.credit_work", since=since, endpoints=endpoints)
+        launches = [id for (id,) in await self._db.run("wakes.unproductive")]
+        if launches:
+            await self._db.run("wakes.credit_work", since=since, launches=launches)
         self._credited_at = now
 
     async def _find_next(self, snapshot: Snapshot) -> set[str]:

@@ -1,7 +1,11 @@
 -- Waking agents. See todos/todos.sql for the marks in braces.
 
+-- fragment: launch
+-- Changes each time an agent is attached, or its program is started again in its pane. Null if it has gone.
+(agents.endpoint_id || ':' || coalesce(agents.attached_at, 0));
+
 -- name: agents
-select agents.name, endpoint_id, agents.repository, has_tools, coalesce(attached_at, 0),
+select agents.name, {wakes.launch}, agents.repository, has_tools, coalesce(attached_at, 0),
        coalesce(status, 'is idle') = 'is idle', todos.id is not null, {holders.awaits_steps}, tokens.queues, {now}
 from agents
 left join tokens on tokens.name = agents.token
@@ -14,7 +18,7 @@ where kind = 'queue' and agent {in agents};
 
 -- name: current
 -- With an inner join, SQLite would read all deliveries.
-select wakes.message_id, wakes.agent, wakes.endpoint_id, todo_id, todo_claimed_at, sent_at, wakes.state, deliveries.state,
+select wakes.message_id, wakes.agent, launch, todo_id, todo_claimed_at, sent_at, wakes.state, deliveries.state,
        delivered_at, not is_unproductive
 from wakes
 left join deliveries on deliveries.message_id = wakes.message_id
@@ -70,7 +74,7 @@ order by priority desc, id;
 -- How often each agent was told of a todo in vain, or has given it up. Starting the agent again forgets both.
 select todo_id, name, max(number), max(last_at) from (
   select todo_id, name, count(*) as number, max(sent_at) as last_at from wakes
-  join agents on agents.endpoint_id = wakes.endpoint_id
+  join agents on name = agent and launch = {wakes.launch}
   where todo_id {in ids} and case state
     when 'closed' then is_unproductive
     when 'ignored' then todo_claimed_at is not distinct from (select claimed_at from todos where id = todo_id)
@@ -88,7 +92,7 @@ group by todo_id, name;
 -- An agent's own backoff begins with the third todo in a row that it does not work on. A web service claims under
 -- another name, so only the todos that still wait count against it.
 select name, is_assigned, count(*) - 2, max(sent_at) from agents
-join wakes on wakes.endpoint_id = agents.endpoint_id and is_unproductive
+join wakes on launch = {wakes.launch} and is_unproductive
 where name {in agents} and state in ('ignored', 'closed')
   and (coalesce(adapter, '') <> 'webhook' or (select {todos.claimable} from todos where id = todo_id))
 group by name, is_assigned
@@ -108,15 +112,15 @@ from (
   ) as endings
   group by owner
 ) as work
-where is_unproductive and endpoint_id {in endpoints} and agent = work.owner and sent_at < work.at;
+where is_unproductive and launch {in launches} and agent = work.owner and sent_at < work.at;
 
 -- name: unproductive
-select endpoint_id from agents
-where exists (select 1 from wakes where wakes.endpoint_id = agents.endpoint_id and is_unproductive);
+select {wakes.launch} from agents
+where exists (select 1 from wakes where launch = {wakes.launch} and is_unproductive);
 
 -- name: forgive
 update wakes set is_unproductive = false, state = 'closed'
-where is_unproductive and state in ('ignored', 'closed') and endpoint_id = (select endpoint_id from agents where name = :agent);
+where is_unproductive and state in ('ignored', 'closed') and launch = (select {wakes.launch} from agents where name = :agent);
 
 -- name: change
 -- A notice does not count against its agent if it never arrived, or if its todo went elsewhere. It does if the agent has
@@ -130,16 +134,8 @@ returning message_id;
 
 -- name: add
 -- No row comes back if the todo has changed since the decision, or if another daemon has told somebody of it.
-insert into wakes (message_id, agent, endpoint_id, todo_id, todo_claimed_at, is_assigned, sent_at)
-select :message_id, :agent, :endpoint_id, id, claimed_at, assignee is not null, {now} from todos
+insert into wakes (message_id, agent, launch, todo_id, todo_claimed_at, is_assigned, sent_at)
+select :message_id, :agent, :launch, id, claimed_at, assignee is not null, {now} from todos
 where id = :todo_id and case when {todos.claimable} then claimed_at is not distinct from :claimed_at end
 on conflict do nothing
 returning message_id;
-
--- name: watch_turns
--- Only a dispatcher's look shows that an agent has started up, or that a turn without hooks has ended.
-update agents set look_at = {now}
-where look_at > {now} + 1000 and endpoint_id is not null and status <> 'is idle' and status_since > {now} - 600000
-  and exists (select 1 from subscriptions where kind = 'queue' and agent = name)
-  and not exists (select 1 from todos where state = 'claimed' and owner = name)
-  and not exists (select 1 from sessions where agent = name and working = 1);

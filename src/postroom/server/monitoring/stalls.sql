@@ -5,7 +5,7 @@ select takers.name, endpoint_id is not null, tokens.queues, coalesce(waiting_for
          select 1 from attempts
          where todo_id = :id and attempts.owner = agents.name and ended_at >= attached_at and {wakes.was_given_up}
        ),
-       (select count(*) from wakes where wakes.endpoint_id = agents.endpoint_id and is_unproductive and wakes.state <> 'open')
+       (select count(*) from wakes where launch = {wakes.launch} and is_unproductive and wakes.state <> 'open')
 from (
   select assignee as name from todos where id = :id and assignee is not null
   union all
@@ -27,7 +27,7 @@ where endpoint_id is null and adapter <> 'webhook'
 union all
 select name, name || ' was told of a todo, and has not taken it', min(title), min(sent_at), 'postroom trace ' || min(id)
 from agents
-join wakes on wakes.endpoint_id = agents.endpoint_id and is_unproductive and wakes.state in ('ignored', 'closed')
+join wakes on launch = {wakes.launch} and is_unproductive and wakes.state in ('ignored', 'closed')
 join (select id, title, queue, {todos.claimable} as is_claimable from todos) as told on id = todo_id
 where is_claimable and sent_at < {now} - :idle_ms and {holders.last_claim} is null
   and exists (select 1 from queues where queues.name = told.queue and {todos.has_room})

@@ -21,7 +21,7 @@ alter table clock add column news_read_at bigint;
 create table wakes (
   message_id      text    primary key references messages (id) on delete cascade,
   agent           text    not null,
-  endpoint_id     text    not null,
+  launch          text    not null,
   todo_id         text    not null,
   todo_claimed_at bigint,
   is_assigned     boolean not null,
@@ -37,7 +37,7 @@ create unique index idx_wakes_one_per_todo on wakes (todo_id) where state = 'ope
 
 create index idx_wakes_todo on wakes (todo_id);
 
-create index idx_wakes_unproductive on wakes (endpoint_id) where is_unproductive;
+create index idx_wakes_unproductive on wakes (launch) where is_unproductive;
 
 update deliveries set state = 'failed', reason = 'cancelled', due_at = null
 where state = 'pending' and message_id in (select message_id from notices);
