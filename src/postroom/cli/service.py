@@ -14,6 +14,7 @@ import click
 from postroom.cli import output, service_environment
 from postroom.cli.command import Group
 from postroom.cli.serve import load_settings
+from postroom.core.address import DATA_FOLDER
 from postroom.core.request import call, call_until
 from postroom.errors import Unavailable
 
@@ -27,18 +28,27 @@ class Unit(NamedTuple):
     file: Path
     start: str
     stop: str
+    resume: str
+    """Starts it without a restart, and without changing whether it starts at login."""
+    show_log: str
 
 
 def find_unit() -> Unit:
     if sys.platform == "darwin":
         file = Path.home() / "Library/LaunchAgents/postroom.plist"
         return Unit(
-            file, start=f"launchctl unload '{file}'; launchctl load -w '{file}'", stop=f"launchctl unload -w '{file}'"
+            file,
+            start=f"launchctl unload '{file}'; launchctl load -w '{file}'",
+            stop=f"launchctl unload -w '{file}'",
+            resume=f"launchctl load '{file}'; launchctl start postroom",
+            show_log="tail ~/Library/Logs/postroom.log",
         )
     return Unit(
         Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config", "systemd/user/postroom.service"),
         start="systemctl --user daemon-reload && systemctl --user enable postroom && systemctl --user restart postroom",
         stop="systemctl --user disable --now postroom",
+        resume="systemctl --user start postroom",
+        show_log="journalctl --user --unit postroom --lines 20",
     )
 
 
@@ -99,6 +109,7 @@ def start(
     settings: "Settings", env: Sequence[str], waiting: Callable[[str], AbstractContextManager[Any]] = nullcontext
 ) -> service_environment.Environment:
     """Install the service and wait for its daemon; raise Unavailable."""
+    from postroom.cli import background
     from postroom.core.settings_loader import write
 
     command = [sys.executable, "-P", "-m", "postroom", "serve", "--data", str(settings.data.absolute())]
@@ -113,6 +124,7 @@ def start(
     is_new = not unit.file.exists()
     write(unit.file, _describe_service(command, environment.carried))
     with waiting("starting the service"):
+        background.stop()  # the service takes its place
         try:
             _run(unit.start)
         except Unavailable as error:
@@ -131,6 +143,31 @@ def restart() -> bool:
     _run(unit.start)
     call_until(lambda _: call("GET", "/health"), 20, bool)
     return True
+
+
+def is_installed_for(data: Path) -> bool:
+    """Return whether a service is installed, and not for another data folder."""
+    file = find_unit().file
+    if not file.exists():
+        return False
+    if sys.platform == "darwin":
+        import plistlib
+
+        return str(data) in plistlib.loads(file.read_bytes())["ProgramArguments"]
+    text = file.read_text()
+    if '"--data"' not in text:  # the user has written it
+        return data == DATA_FOLDER or str(data) in text
+    return _quote(["--data", str(data)]).replace("$", "$$") in text
+
+
+def resume() -> None:
+    """Start the installed service and wait for its daemon; raise Unavailable."""
+    unit = find_unit()
+    try:
+        _run(unit.resume)
+        call_until(lambda _: call("GET", "/health"), 20, bool)
+    except Unavailable as error:
+        raise Unavailable(f"the service {unit.file} did not start: {error}", hint=unit.show_log) from None
 
 
 @service.command()
@@ -161,13 +198,13 @@ def _describe_service(command: list[str], environment: dict[str, str]) -> str:
         plist |= {"RunAtLoad": True, "KeepAlive": {"SuccessfulExit": False}, "StandardErrorPath": log}
         plist["ProcessType"] = "Interactive"  # otherwise launchd throttles the CPU and disk of agents and checks
         return plistlib.dumps(plist).decode()
-
-    def quote(words: Iterable[str]) -> str:
-        return " ".join(output.to_json(word, None) for word in words).replace("%", "%%")
-
-    words = quote(command).replace("$", "$$")
-    variables = quote(f"{name}={value}" for name, value in environment.items())
+    words = _quote(command).replace("$", "$$")
+    variables = _quote(f"{name}={value}" for name, value in environment.items())
     return Path(__file__).with_name("postroom.service").read_text().format(command=words, variables=variables)
+
+
+def _quote(words: Iterable[str]) -> str:
+    return " ".join(output.to_json(word, None) for word in words).replace("%", "%%")
 
 
 def _confirm_keys(settings: "Settings", carried: dict[str, str], *, named: Sequence[str]) -> None:

@@ -1,8 +1,10 @@
-"""Select the environment variables that `postroom service install` writes into the service file."""
+"""Select the environment variables for a daemon that outlives this shell."""
 
 import os
+import shutil
 from collections.abc import Collection, Iterable
 from fnmatch import fnmatchcase
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from postroom.errors import Invalid
@@ -10,11 +12,16 @@ from postroom.errors import Invalid
 if TYPE_CHECKING:
     from postroom.core.settings import Settings
 
+_MACHINE = (
+    # Files and the locale
+    "XDG_*_HOME", "GITA_PROJECT_HOME", "TMUX_TMPDIR", "LANG", "LC_*", "TZ",
+    # The network
+    "*_PROXY", "*_proxy", "SSL_CERT_*", "*_CA_BUNDLE", "NODE_EXTRA_CA_CERTS",
+)  # fmt: skip
+_LOGIN = ("HOME", "USER", "LOGNAME", "SHELL", "XDG_RUNTIME_DIR", "DBUS_SESSION_BUS_ADDRESS")
+"""What a service would get from its manager."""
 CARRIED = (
-    # Programs, their files and the locale
-    "PATH", "XDG_*_HOME", "GITA_PROJECT_HOME", "TMUX_TMPDIR", "LANG", "LC_*", "TZ",
-    # The network and libpq
-    "*_PROXY", "*_proxy", "SSL_CERT_*", "*_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "PG*",
+    *_MACHINE, "PATH", "PG*",
     # Toolchains and package mirrors
     "*ENV_ROOT", "RUSTUP_HOME", "JAVA_HOME", "PIP_*INDEX_URL", "PIP_CERT", "UV_*INDEX", "UV_*INDEX_URL", "*_REGISTRY",
     "npm_config_registry", "GOPROXY",
@@ -60,6 +67,28 @@ def select(settings: "Settings", extra: Collection[str]) -> Environment:
     carried |= settings.environment()
     dropped = sorted(name for name in os.environ if name not in carried and not _matches(name, UNREPORTED))
     return Environment(carried=carried, dropped=dropped)
+
+
+def select_for_background(settings: "Settings") -> dict[str, str]:
+    """Keep what describes the user and the machine, and what the settings need. The rest may be one project's."""
+    patterns = [*_MACHINE, *_LOGIN]
+    if settings.database.startswith("postgres"):
+        patterns.append("PG*")
+    variables = {name: value for name, value in os.environ.items() if _matches(name, patterns)}
+    path = [entry for entry in os.get_exec_path() if not _belongs_to_project(Path(entry))]
+    tmux = shutil.which("tmux")
+    if tmux and not shutil.which("tmux", path=os.pathsep.join(path)):  # no message would reach a pane
+        path.append(str(Path(tmux).absolute().parent))
+    return variables | {"PATH": os.pathsep.join(path)} | settings.environment()
+
+
+def _belongs_to_project(entry: Path) -> bool:
+    """Return whether a folder of the PATH is in a virtual environment, or in the current project."""
+    if not entry.is_absolute() or any(os.path.exists(entry.parent / mark) for mark in ("pyvenv.cfg", "conda-meta")):
+        return True
+    here = Path.cwd()
+    project = next((folder for folder in (here, *here.parents) if os.path.exists(folder / ".git")), here)
+    return entry.resolve().is_relative_to(project) and not Path.home().resolve().is_relative_to(project)
 
 
 def _list_cloud_variables(settings: "Settings") -> list[str]:

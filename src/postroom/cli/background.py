@@ -1,0 +1,120 @@
+"""Start and stop a daemon that belongs to no terminal and no project."""
+
+import os
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+from postroom.cli import output, service, service_environment
+from postroom.cli.serve import load_settings
+from postroom.core.address import SOCKET, Daemon, data_folder
+from postroom.core.process import Process, find_process, read_process
+from postroom.core.request import Request, send
+from postroom.errors import Invalid, TooSlow, Unavailable
+from postroom.git.files import Busy, locked
+
+LOG = "daemon.log"
+PROCESS_FILE = "daemon.process"
+TIMEOUT_S = 60
+LOCK_TIMEOUT_S = 300
+POLL_S = 0.05
+
+
+@contextmanager
+def exclusively(task: str) -> Iterator[None]:
+    """Wait until no other command does this task for the data folder."""
+    file = data_folder() / f"{task}.lock"
+    file.parent.mkdir(0o700, parents=True, exist_ok=True)
+    file.touch(0o600)
+    with ExitStack() as stack:
+        try:
+            stack.enter_context(locked(file, timeout_s=LOCK_TIMEOUT_S))
+        except Busy:
+            raise TooSlow(f"another postroom command has held {file} for {LOCK_TIMEOUT_S} s") from None
+        yield
+
+
+def is_answering() -> bool:
+    """Return whether any daemon serves the data folder; raise Unavailable if one hangs."""
+    daemon = Daemon(f"unix:{data_folder() / SOCKET}", token="")
+    try:
+        send(daemon, Request("GET", "/health", {}, timeout_s=TIMEOUT_S))
+    except TimeoutError:
+        raise Unavailable(f"a daemon listens at {daemon.url}, but does not answer", hint="postroom doctor") from None
+    except (OSError, IndexError):  # IndexError: it has closed the connection without a response
+        return False
+    return True
+
+
+def start() -> str | None:
+    """Start the installed service, or else a daemon. Return what to tell the user, or None if one runs already."""
+    with exclusively("start"):
+        if is_answering():
+            return None
+        data = data_folder().absolute()
+        if service.is_installed_for(data):
+            service.resume()
+            return "Started the installed service. To remove it: postroom service uninstall"
+        _wait_for(find() or _spawn(data), data / LOG)
+        return "Started the daemon in the background. To stop it: postroom serve --stop"
+
+
+def find() -> Process | None:
+    """Return the daemon that `start` has put into the background, if it still runs."""
+    file = data_folder() / PROCESS_FILE
+    return find_process(file.read_text()) if file.exists() else None
+
+
+def stop() -> bool:
+    """Stop the daemon in the background, and return whether there was one."""
+    process = find()
+    if process is None:
+        return False
+    os.kill(process.pid, signal.SIGTERM)
+    deadline = time.monotonic() + TIMEOUT_S
+    while find_process(process.id):
+        if time.monotonic() > deadline:
+            raise TooSlow(f"the daemon has not stopped in {TIMEOUT_S} s", hint=f"kill -9 {process.pid}")
+        time.sleep(POLL_S)
+    return True
+
+
+def _spawn(data: Path) -> Process | None:
+    settings = load_settings({})
+    if settings.data.resolve() != data.resolve():
+        raise Invalid(f"{settings.config} names another data folder", hint=f"export POSTROOM_DATA={settings.data}")
+    if settings.runner:
+        output.warn("your runners get no API keys from this shell. If they need one: postroom service install")
+    log = data / LOG
+    if log.exists():
+        log.replace(f"{log}.1")
+    log.touch(0o600)
+    # The shell exits at once, so the daemon is no child of this process, which may become an agent program.
+    detach = ["/bin/sh", "-c", f'"$@" >> {LOG} 2>&1 & echo $!', "sh"]
+    pid = subprocess.check_output(
+        [*detach, sys.executable, "-P", "-m", "postroom", "serve"],
+        cwd=data,
+        env=service_environment.select_for_background(settings) | {"POSTROOM_DATA": str(data)},
+        stdin=subprocess.DEVNULL,
+        start_new_session=True,
+        timeout=TIMEOUT_S,
+    )
+    process = read_process(int(pid))
+    if process:
+        (data / PROCESS_FILE).touch(0o600)
+        (data / PROCESS_FILE).write_text(process.id)
+    return process
+
+
+def _wait_for(process: Process | None, log: Path) -> None:
+    """Return when the daemon answers; raise Unavailable with the end of its log if it does not."""
+    deadline = time.monotonic() + TIMEOUT_S
+    while not is_answering():
+        if not process or not find_process(process.id) or time.monotonic() > deadline:
+            last_words = log.read_text(errors="replace").strip()[-700:]
+            raise Unavailable(f"the daemon did not start. The end of {log}:\n{output.indent(last_words)}")
+        time.sleep(POLL_S)
