@@ -1,7 +1,5 @@
-"""`postroom run`, `attach`, `detach` and `agents`: register and list agents."""
+"""`postroom attach`, `detach` and `agents`: register and list agents."""
 
-import os
-import shutil
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -12,9 +10,7 @@ from postroom.cli import output
 from postroom.cli.command import AGENT, QUEUE, Command
 from postroom.cli.output import Column, age
 from postroom.cli.runner import list_visible_runners
-from postroom.core import caller
 from postroom.core.request import call
-from postroom.errors import NotFound
 
 PLACES = {"tmux": "in this pane", "opencode": "in its session", None: "when it reads its inbox"}
 
@@ -52,26 +48,6 @@ def agents() -> None:
     """List agents with their state and current todo."""
     found = call("GET", "/v1/agents")
     output.answer(found, draw_agents(found, list_visible_runners()))
-
-
-@click.command(context_settings={"ignore_unknown_options": True, "allow_interspersed_args": False})
-@click.option("--name", help="Agent name. Default: the current directory's name.")
-@click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Queue to watch. Default: inbox.")
-@click.argument("command", nargs=-1, required=True)
-def run(name: str | None, queues: tuple[str, ...], command: tuple[str, ...]) -> None:
-    """Start an agent program and attach it to this pane.
-
-    Put -- before the command: postroom run -- claude --continue
-    """
-    program = shutil.which(command[0])
-    if program is None:
-        raise NotFound(f"there is no program {command[0]} on the PATH", hint="postroom setup")
-    os.environ["POSTROOM_AGENT"] = name or os.environ.get("POSTROOM_AGENT") or "."
-    caller.become_agent(Path(program).name)
-    agent = call("POST", "/v1/agents", {"queues": queues or ["inbox"]})
-    os.environ["POSTROOM_AGENT"] = agent["name"]
-    click.echo(f"{agent['name']} gets its messages {PLACES[agent['adapter']]}.", err=True)
-    os.execv(program, command)
 
 
 @click.command(cls=Command)

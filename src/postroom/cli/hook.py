@@ -11,7 +11,14 @@ from _thread import start_new_thread
 from time import sleep
 
 LONGEST_S = 0.5
-PASSED_ON = ("POSTROOM_AGENT", "POSTROOM_PROPOSALS", "TMUX", "TMUX_PANE", "CLAUDE_CODE_MESSAGING_SOCKET")
+PASSED_ON = (
+    "POSTROOM_AGENT",
+    "POSTROOM_ASKS_PERMISSION",
+    "POSTROOM_PROPOSALS",
+    "TMUX",
+    "TMUX_PANE",
+    "CLAUDE_CODE_MESSAGING_SOCKET",
+)
 """The only variables that leave the agent's environment, which also holds keys."""
 
 

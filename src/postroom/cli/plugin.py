@@ -28,10 +28,12 @@ def build(client: str, server: list[str]) -> dict[Path, bytes]:
     tools = {
         "command": server[0],
         "args": server[1:],
-        "env": {"POSTROOM_DATA": data},  # Codex passes nothing else on
+        "env": {"POSTROOM_DATA": data},  # Codex passes on only the variables named here
         "alwaysLoad": True,  # else Claude Code has to search for them
         "default_tools_approval_mode": "approve",  # else `codex exec` refuses them
     }
+    if client == "codex":
+        tools["env_vars"] = ["POSTROOM_URL", "POSTROOM_TOKEN"]
     command = shlex.join(["env", f"POSTROOM_DATA={data}", sys.executable, "-I", "-S", hook.__file__, client])
     hooks: dict[str, list[dict[str, object]]] = {
         event: [{"hooks": [{"type": "command", "command": f"{command} {event}", "timeout": 3}]}] for event in EVENTS

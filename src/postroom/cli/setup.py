@@ -63,6 +63,11 @@ class AgentProgram(NamedTuple):
         return file if file.exists() else next(file.parent.glob(f"{file.name}c"), file)  # opencode.jsonc
 
     @property
+    def home(self) -> Path:
+        """Return the folder with its skills and plugins."""
+        return _expand(self.folder)
+
+    @property
     def entry(self) -> dict[str, Any]:
         """Return what the file says of Postroom."""
         if self.command == "opencode":
@@ -72,7 +77,7 @@ class AgentProgram(NamedTuple):
     @property
     def own_files(self) -> dict[Path, str]:
         """Return the files that are only for Postroom, each with its source in this package."""
-        folder = _expand(self.folder)
+        folder = self.home
         plugin = {folder / OPENCODE_PLUGIN: "opencode.js"} if self.command == "opencode" else {}
         return {folder / "skills/postroom/SKILL.md": "skill.md", **plugin}
 
@@ -99,7 +104,7 @@ class AgentProgram(NamedTuple):
     def find_plugin(self) -> list[str] | None:
         """Return the command by which the program's plugin starts Postroom, or None if it has no plugin."""
         name, *_ = PLUGINS.get(self.command, [""])
-        file = _expand(self.folder) / name
+        file = self.home / name
         try:
             if not file.is_file() or not ENABLED.search(read_text(file)):
                 return None
@@ -111,7 +116,7 @@ class AgentProgram(NamedTuple):
     def lacks_edit_hook(self) -> bool:
         """Return whether the program supports the hook for file reservations, but was set up without it."""
         if self.command == "opencode":
-            file = _expand(self.folder) / OPENCODE_PLUGIN
+            file = self.home / OPENCODE_PLUGIN
         elif self.command in plugin.EDIT_TOOLS:
             file = plugin.find_folder(self.command) / plugin.HOOKS
         else:
@@ -199,7 +204,8 @@ def describe(program: AgentProgram) -> str:
 
 def server() -> list[str]:
     """Return the command of the MCP server, with its whole path: agent programs may have another PATH."""
-    return [os.path.abspath(shutil.which(sys.argv[0]) or shutil.which(NAME) or NAME), "mcp"]
+    command = shutil.which(sys.argv[0]) or shutil.which(NAME) or Path(sys.executable).with_name(NAME)
+    return [os.path.abspath(command), "mcp"]
 
 
 def plan(program: AgentProgram, remove: bool) -> dict[str, Callable[[], None]]:

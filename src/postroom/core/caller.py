@@ -32,6 +32,8 @@ SESSIONS = {
 """Where programs say which session a command belongs to, and what makes the id unique among all programs."""
 LAUNCH = "POSTROOM_LAUNCH_ID"
 """Set by `postroom run`. Tells an inherited POSTROOM_AGENT from one that the user has set."""
+ASKS_PERMISSION = "POSTROOM_ASKS_PERMISSION"
+"""Set by `postroom run` for a Claude Code with permission prompts. Its hooks say that only from the first prompt on."""
 
 started_by: int | None = None
 """The process that started this one, if it must be an agent program although nobody knows its name."""
@@ -53,9 +55,10 @@ def become_agent(program: str) -> None:
     """Make this process a new agent, whichever agent started it. The caller goes on to execute the program."""
     global started_by, started_as
     started_by, started_as = os.getpid(), program
-    for variable in SESSIONS:
+    for variable in (*SESSIONS, ASKS_PERMISSION):
         os.environ.pop(variable, None)
     os.environ[LAUNCH] = os.urandom(8).hex()
+    headers.cache_clear()
 
 
 def identify(parent: int, here: str, environment: Mapping[str, str]) -> tuple[list[str], str, str]:
@@ -106,7 +109,8 @@ def _find_codex(here: str) -> tuple[Process | None, dict[str, str]]:
     for pid in psutil.pids():
         with suppress(*inspection_errors()):
             candidate = psutil.Process(pid)
-            is_codex = (candidate.cmdline() or [""])[0].endswith("codex")
+            words = candidate.cmdline() or [""]
+            is_codex = words[0].endswith("codex") and "--no-daemon" not in words
             if is_codex and candidate.cwd() == here and (process := read_process(pid)) and process.in_front:
                 found.append((process, candidate.environ()))
     return found[0] if len(found) == 1 else (None, {})

@@ -10,9 +10,10 @@ from fastapi import APIRouter, Request, Response
 import postroom.core.auth.routes
 from postroom.agents.identity.model import Origin
 from postroom.core.auth.model import Caller
-from postroom.core.caller import SESSIONS, identify
+from postroom.core.caller import ASKS_PERMISSION, SESSIONS, identify
 from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
+from postroom.core.process import find_process
 from postroom.errors import Invalid
 from postroom.queue.reservations.service import Reservations
 from postroom.server.hooks.edits import check_edit
@@ -59,8 +60,10 @@ async def hook(
     if event == "PreToolUse":
         return await _before_edit(request, caller, said, {caller.name})
     inboxes = {"claude": environment.get("CLAUDE_CODE_MESSAGING_SOCKET")}
-    if origin.ids[0].startswith("pid:"):
-        inboxes["codex"] = " ".join(origin.ids[:2])
+    if client == "codex":
+        inboxes["codex"] = await _find_codex_inbox(hooks, caller, origin)
+    if event == "SessionStart" and environment.get(ASKS_PERMISSION):
+        said.permission_mode = said.permission_mode or "default"
     is_here = request.client is None and not caller.run  # else a token could have the daemon write to any socket
     inbox = inboxes.get(client) if is_here else None
     if said.agent_id:
@@ -74,6 +77,21 @@ async def hook(
     if client == "copilot":
         return {"additionalContext": text}
     return {"hookSpecificOutput": {"hookEventName": event, "additionalContext": text}}
+
+
+async def _find_codex_inbox(hooks: Hooks, caller: Caller, origin: Origin) -> str | None:
+    """Return the process and the thread for `codex queue`, unless the agent's pane is the quicker way.
+
+    Without the shared server, Codex looks at its queue only every 10 s.
+    """
+    process = find_process(origin.ids[0])
+    if process is None:
+        return None
+    if "--no-daemon" in process.words:
+        agent = await hooks.agents.get(caller.name)
+        if agent.adapter == "tmux" and agent.endpoint_id:
+            return None
+    return " ".join(origin.ids[:2])
 
 
 async def _brings_mail(request: Request, caller: Caller, environment: dict[str, str]) -> bool:
