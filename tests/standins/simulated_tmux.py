@@ -8,6 +8,7 @@ import itertools
 import re
 import shlex
 import subprocess
+import time
 from fnmatch import fnmatchcase
 
 import pytest
@@ -56,6 +57,7 @@ class Pane:
 
     def expand(self, template):
         self.variables["pane_dead"] = "0" if self.process.poll() is None else "1"
+        self.variables["window_activity"] = str(int(time.time()))
         template = template.replace("#S:#I.#P", f"{self.variables['pane_id'][1:]}:0.0")
         return re.sub(r"#{(.+?)}", lambda name: self.variables.get(name[1], ""), template)
 

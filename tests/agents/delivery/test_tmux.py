@@ -176,6 +176,27 @@ async def test_a_message_waits_while_somebody_types(
         await adapter.check(agent, message())
 
 
+@also_simulated
+async def test_a_window_that_has_been_silent_is_not_watched_first(terminal, adapter, monkeypatch):
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    monkeypatch.setattr(tmux, "STILL_S", 3600)
+    monkeypatch.setattr(tmux, "time", mock.Mock(time=lambda: time.time() + 3602))
+    await asyncio.wait_for(adapter.check(agent, message()), PATIENCE_S)
+
+
+async def test_a_program_that_was_suspended_gets_nothing(terminal, adapter):
+    terminal.pane = terminal.open("bash --norc")
+    terminal.type(terminal.command, "Enter")
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    look = await adapter.look_if_free(agent, None)
+    os.kill(int(look.process), signal.SIGSTOP)
+    await until(partial(terminal.has, "pane_current_command", "bash"))
+    with pytest.raises(Busy, match="is not in front"):
+        await adapter.deliver(agent, message())
+
+
 async def test_a_shell_gets_nothing(terminal: Terminal, adapter: Tmux) -> None:
     terminal.pane = terminal.open("bash --norc")
     agent = await terminal.attach()

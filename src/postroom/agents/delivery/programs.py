@@ -57,6 +57,8 @@ class Program(BaseModel):
     """Regular expressions, any of which shows that a dialog is waiting for the user."""
     submit: Annotated[str, Field(pattern=r"^[A-Za-z][A-Za-z0-9-]{0,15}$")] = "Enter"
     """The tmux name of the key that submits the input."""
+    submit_delay_s: Annotated[float, Field(ge=0, le=5)] | None = None
+    """Seconds between seeing a paste and pressing that key. By default 0.3 to 1.5, depending on its length."""
 
     def read(self, captured: str) -> Screen:
         """Read what `tmux capture-pane -e` printed."""

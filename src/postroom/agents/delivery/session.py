@@ -7,6 +7,7 @@ that proves that it has arrived.
 import asyncio
 import json
 import subprocess
+from contextlib import suppress
 from functools import partial
 
 import psutil
@@ -37,12 +38,11 @@ class Sessions:
     async def check(self, agent: Agent, message: Due | None) -> None:
         """Return if the agent waits at its prompt. What is typed there hinders only a message for the pane."""
         inbox = await self._find_inbox(agent, message)
-        if agent.adapter == "tmux":
-            try:
-                await self.panes.check(agent, message)
-            except NoInput:
-                if not inbox:
-                    raise
+        if not inbox:
+            await self.panes.check(agent, message)
+        elif agent.adapter == "tmux":
+            with suppress(NoInput):
+                await self.panes.look_if_free(agent, message)
 
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Write the message, and return when the session's hook has acknowledged it."""

@@ -21,6 +21,7 @@ from postroom.agents.delivery.adapter import Busy, Due, Gone
 from postroom.agents.delivery.programs import Program, Screen
 from postroom.agents.delivery.text import plain
 from postroom.agents.identity.model import Address, Agent, local_reach
+from postroom.core.process import Process, read_process
 from postroom.errors import Invalid
 
 CALL_S = 5.0
@@ -126,10 +127,14 @@ class Tmux:
     def __init__(self, programs: list[Program]) -> None:
         self.programs = {process: program for program in programs for process in program.processes}
         self.calls = asyncio.Semaphore(8)
+        self.last_in_front: dict[str, Process | None] = {}
+        """By terminal. To confirm that a program is still there is much quicker than `ps`."""
 
     async def check(self, agent: Agent, message: Due | None) -> None:
         """Return if the agent waits at an empty prompt, and nobody types there."""
-        look = await self._look_if_free(agent, message)
+        look = await self.look_if_free(agent, message)
+        if await self._has_been_silent(look.pane):
+            return
         await asyncio.sleep(STILL_S)
         _, captured = await self._capture(agent)
         if look.program.read(captured).text != look.screen.text:
@@ -138,7 +143,7 @@ class Tmux:
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Paste the message and press Enter. If an earlier attempt has pasted it already, only press Enter."""
         text = plain(message)
-        look = await self._look_if_free(agent, message)
+        look = await self.look_if_free(agent, message)
         if not look.screen.draft:
             name = f"postroom-{_digest(message)}"
             paste = _if_unchanged(look, message, "pasted", f"paste-buffer -p -d -b {name} -t '{look.pane.pane_id}'")
@@ -175,7 +180,7 @@ class Tmux:
         was_just_sent = write.step == "sent" and write.is_recent
         return True if was_just_sent or f"message {message.id}:" in screen.text else None
 
-    async def _look_if_free(self, agent: Agent, message: Due | None) -> Look:
+    async def look_if_free(self, agent: Agent, message: Due | None) -> Look:
         """Look at the pane; raise Busy unless its prompt is empty, or holds this message since an earlier attempt."""
         pane, captured = await self._capture(agent)
         program, process = await self._front(pane)
@@ -199,10 +204,19 @@ class Tmux:
                 raise NoInput(reason, working=False)
         return Look(pane, program, process, screen)
 
+    async def _has_been_silent(self, pane: Pane) -> bool:
+        """Say whether nothing was printed in the pane's window for STILL_S. tmux notes that in whole seconds."""
+        now = time.time()
+        printed_at = await self._tmux(pane.socket, "display-message", "-p", "-t", pane.pane_id, "#{window_activity}")
+        return now > float(printed_at.strip() or now) + 1 + STILL_S
+
     async def _submit(self, agent: Agent, message: Due, look: Look, text: str) -> None:
         """Press Enter while the text is in the composer. If that does not help, nobody knows what became of it."""
         now = asyncio.get_running_loop().time
         end = now() + SUBMIT_S
+        delay_s = look.program.submit_delay_s
+        if delay_s is None:
+            delay_s = min(ENTER_S + ENTER_LINE_S * text.count("\n"), ENTER_MOST_S)
         press_at, presses, gone = 0.0, 0, 0
         while now() < end:
             pane, captured = await self._capture(agent)
@@ -212,7 +226,7 @@ class Tmux:
             is_ours = pane.last_write.is_unfinished(message)  # the placeholder of the next paste looks the same
             if is_ours and look.program.holds(look.screen, text):
                 gone = 0
-                press_at = press_at or now() + min(ENTER_S + ENTER_LINE_S * text.count("\n"), ENTER_MOST_S)
+                press_at = press_at or now() + delay_s
                 if now() >= press_at and presses < ENTERS:
                     press = _if_unchanged(look, message, "sent", f"send-keys -t '{pane.pane_id}' {look.program.submit}")
                     if await self._tmux(pane.socket, *press):
@@ -228,12 +242,20 @@ class Tmux:
             await asyncio.sleep(0.03)
         raise RuntimeError("it was pasted, and not sent")
 
+    def program_in_front(self, process: Process) -> Program | None:
+        """Return the agent program that a process runs, if that is in front of its terminal."""
+        return self.programs.get(_name(process.words)) if process.in_front else None
+
     async def _front(self, pane: Pane) -> tuple[Program | None, str]:
         """Return the agent program in front of the pane, and the id of its process."""
+        last = self.last_in_front.get(pane.pane_tty)
+        if last and read_process(last.pid) == last and (program := self.program_in_front(last)):
+            return program, str(last.pid)
         columns = ("-o", "pid=", "-o", "stat=", "-o", "args=")
         for line in (await _run("ps", "-ww", *columns, "-t", pane.pane_tty)).splitlines():
             process, state, *words = line.split()
             if "+" in state and words and (program := self.programs.get(_name(words))):
+                self.last_in_front[pane.pane_tty] = read_process(int(process))
                 return program, process
         return None, ""
 
