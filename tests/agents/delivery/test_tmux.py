@@ -20,6 +20,7 @@ from patience import PATIENCE_S
 from postroom.agents.delivery import tmux
 from postroom.agents.delivery.adapter import Busy, Due, Gone
 from postroom.agents.delivery.programs import load_programs
+from postroom.agents.delivery.session import Sessions
 from postroom.agents.delivery.text import plain
 from postroom.agents.delivery.tmux import Tmux, locate
 from postroom.agents.identity.model import Agent
@@ -536,6 +537,18 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
         while (await anna.get(todo["id"]))["state"] == "claimed":
             await post.let_pass(0)
             await asyncio.sleep(0.02)
+
+
+@only_simulated
+async def test_the_end_of_a_short_turn_is_seen_before_the_regular_look(post, anna, terminal, monkeypatch):
+    monkeypatch.setattr(Sessions, "look_every_s", 3600)
+    await terminal.order(working=True)
+    await anna.request("POST", "/v1/agents", {"name": "bob", "place": f"tmux:{terminal.socket}:1:%0"})
+    async with asyncio.timeout(PATIENCE_S):
+        for status in ("is working", "is idle"):
+            while (await post.app.state.agents.get("bob")).status != status:
+                await asyncio.sleep(0.02)
+            await terminal.order(working=False)
 
 
 @only_simulated

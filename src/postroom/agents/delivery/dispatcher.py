@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import time
 from collections.abc import Mapping
 from contextlib import suppress
 
@@ -121,6 +122,8 @@ class Dispatcher:
                     await self._detach(agent, error)
             look_every_s = adapter.look_every_s if adapter else None
             status = status if look_every_s else None  # nobody can see a webhook work
+            if look_every_s and status and status != "is idle":
+                look_every_s = min(look_every_s, _next_look_s(agent, status))
             await self.store.release(name, status, waiting_for, pause_s, 0 if handed_over else look_every_s)
             self.changed.set()  # a signal that came while this task ran has skipped its agent
         except Unavailable:
@@ -232,3 +235,10 @@ class Dispatcher:
             delay_s=max(delays[min(attempts, len(delays)) - 1], min_delay_s),
             in_doubt=message.delivery.in_doubt or unconfirmed,
         )
+
+
+def _next_look_s(agent: Agent, status: str) -> float:
+    """Return when to look at a busy agent again: after a tenth of the time for which it has had this status."""
+    if status != agent.status or agent.status_since is None:
+        return PAUSE_S
+    return max(PAUSE_S, (time.time() - agent.status_since / 1000) / 10)
