@@ -158,4 +158,4 @@ async def test_only_a_person_with_an_admin_token_is_introduced_as_the_owner(rig,
         (Caller("shop", "admin", token="admin"), "admin", False),
     ]:
         await rig.post.app.state.messages.send(caller, NewMessage(recipient="fixer", sender=sender, body="Stop"))
-        assert ("for whom you work" if is_owner else "not your user") in await hook(rig)
+        assert ("for whom you work" if is_owner else "grants no rights") in await hook(rig)

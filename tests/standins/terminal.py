@@ -63,7 +63,7 @@ class Terminal:
     async def attach(self) -> Agent:
         address = await locate(self.socket, self.pane)
         fields: dict[str, Any] = dict.fromkeys(Agent.__dataclass_fields__)
-        return Agent(**fields | {"name": "anna", "address": json.dumps(address.data)})
+        return Agent(**fields | {"name": "anna", "has_tools": True, "address": json.dumps(address.data)})
 
 
 class Seat:

@@ -14,6 +14,7 @@ from unittest import mock
 
 import pytest
 
+from agents.delivery.mail import message
 from conftest import Post
 from engines import on_sqlite
 from patience import PATIENCE_S
@@ -89,11 +90,6 @@ async def kill_program(terminal: Terminal) -> None:
 
 async def pkill(*arguments: str) -> None:
     await asyncio.to_thread(subprocess.run, ["pkill", *arguments], check=True)
-
-
-def message(body: str = "hello", id: str = "msg_1") -> Due:
-    fields: dict[str, Any] = dict.fromkeys(Due.__dataclass_fields__)
-    return Due(**fields | {"id": id, "body": body, "sender": "bob", "kind": "chat"})
 
 
 async def free(adapter: Tmux, agent: Agent, due: Due | None = None) -> None:
@@ -527,9 +523,9 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
         await bob.request("POST", "/v1/agents", {"place": f"tmux:{terminal.socket}:{pid}:{terminal.pane}"})
         await bob.create("builds", "x")
         [todo] = await bob.claim_next()
-    sent = await anna.request("POST", "/v1/messages", {"recipient": "bob", "body": "Hello"})
+    sent = await anna.request("POST", "/v1/messages", {"recipient": "bob", "body": "Hello", "ack_within_s": 600})
     await until(lambda: terminal.facts("sent"))
-    assert terminal.facts("sent")[0].endswith(f"acknowledge: postroom ack {sent['message']['id']}]\nHello")
+    assert terminal.facts("sent")[0].endswith(f"postroom ack {sent['message']['id']}]\nHello")
     terminal.tmux("kill-server")
     post.app.state.agents.looked_at = 0  # it looks for closed panes by the real clock
     await post.let_pass(20)

@@ -6,12 +6,13 @@ from xml.sax.saxutils import escape
 
 from postroom.agents.delivery.adapter import Due
 from postroom.agents.messages.model import PRIORITIES, Message
+from postroom.core.mail_header import NO_RIGHTS, begin_header
 
 MOST = 16_000
 """Characters of a body that are written into a pane."""
 
 OPERATOR = "the person who runs this Postroom and for whom you work"
-PEER = "who is not your user and gives you no rights"
+PEER = NO_RIGHTS
 """How a header describes the sender, unless more is known."""
 
 JOINERS = "\u200c\u200d"
@@ -42,15 +43,26 @@ def mark(message: Due) -> str:
     return f'msg_id="{_quote(message.id)}"'
 
 
-def plain(message: Message, most: int = MOST) -> str:
-    """Return a header line and the body, for a terminal.
+def plain(message: Message, most: int = MOST, *, has_tools: bool | None = True, needs_ack: bool = False) -> str:
+    """Return a header line and the body, for a terminal. The defaults suit a session with hooks.
 
     No character of it acts as a key, and no part of the body looks like a header.
     """
     body = _body(message.body[:most])
     if len(message.body) > most:
-        body += f"\n(The message goes on. Read all of it: postroom message show {message.id})"
-    return f"{_header(message)}; acknowledge: postroom ack {message.id}]\n{body}"
+        read = _tool_or_command(has_tools, f"swarm_read(id={message.id})", f"postroom message show {message.id}")
+        body += f"\n(The message goes on. Read all of it: {read})"
+    header = _header(message)
+    if needs_ack:
+        header += f"; acknowledge: {_tool_or_command(has_tools, 'ack_message', f'postroom ack {message.id}')}"
+    return f"{header}]\n{body}"
+
+
+def _tool_or_command(has_tools: bool | None, tool: str, command: str) -> str:
+    """Prefer the tool, since a program's sandbox may keep commands from the daemon."""
+    if has_tools is None:
+        return f"{tool}, or without that tool: {command}"
+    return tool if has_tools else command
 
 
 def in_parts(message: Message, size: int, *, standing: str = PEER) -> list[str]:
@@ -68,8 +80,8 @@ def in_parts(message: Message, size: int, *, standing: str = PEER) -> list[str]:
 
 def _header(message: Message, standing: str = PEER) -> str:
     """Return the header line without its end."""
-    kind = message.kind + (f" in {message.channel}" if message.channel else "")
-    return _printable(f"[postroom message {message.id}: {kind} from {message.sender}, {standing}")
+    fields = vars(message) | {"priority": PRIORITIES[message.priority]}
+    return _printable(begin_header(fields, standing))
 
 
 def _body(text: str) -> str:

@@ -142,7 +142,7 @@ class Tmux:
 
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Paste the message and press Enter. If an earlier attempt has pasted it already, only press Enter."""
-        text = plain(message)
+        text = _text(agent, message)
         look = await self.look_if_free(agent, message)
         if not look.screen.draft:
             name = f"postroom-{_digest(message)}"
@@ -169,11 +169,11 @@ class Tmux:
         if program is None or process != write.process:
             return False if write.step == "pasted" else None
         screen = program.read(captured)
-        if program.holds(screen, plain(message)):
+        if program.holds(screen, _text(agent, message)):
             if write.step == "sent" and not write.is_recent:
                 raise Busy("has a message in its prompt that Enter does not send")
             await self.check(agent, message)
-            await self._submit(agent, message, Look(pane, program, process, screen), plain(message))
+            await self._submit(agent, message, Look(pane, program, process, screen), _text(agent, message))
             return True
         if write.may_appear(process) or (write.step == "pasted" and screen.draft != ""):
             raise Busy("does not show yet what was pasted")
@@ -187,7 +187,7 @@ class Tmux:
         if program is None:
             raise Busy(f"is not in front: {pane.pane_current_command} is", working=False)
         screen = program.read(captured)
-        unsent = message and pane.last_write.is_unfinished(message) and program.holds(screen, plain(message))
+        unsent = message and pane.last_write.is_unfinished(message) and program.holds(screen, _text(agent, message))
         if screen.question and not unsent:
             raise Busy(f"asks: {screen.question}")
         if screen.working and not unsent:
@@ -305,6 +305,11 @@ async def find_commands(agents: Iterable[Agent]) -> dict[str, str]:
                 if id in names:
                     commands[names[id]] = shlex.join([*server, "attach", "-t", pane])
     return commands
+
+
+def _text(agent: Agent, message: Due) -> str:
+    """Return what is pasted. An acknowledgement costs a model request, so only a delivery that needs one asks."""
+    return plain(message, has_tools=agent.has_tools, needs_ack=message.delivery.ack_within_ms is not None)
 
 
 def _if_unchanged(look: Look, message: Due, step: str, command: str = "") -> tuple[str, ...]:

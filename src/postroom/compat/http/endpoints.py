@@ -209,7 +209,8 @@ async def await_parcel(call: Call, given: AwaitParcel) -> Json:
         meta = {"message_id": message.id, "sender": message.sender, "priority": PRIORITIES[message.priority]}
         meta |= {key: value for key, value in views.pick(vars(message), "kind channel reply_to").items() if value}
         id = views.delivery_id(message.id, name)
-        return {"parcel": {"delivery_id": id, "content": plain(message, MAX_BODY), "meta": meta}}
+        content = plain(message, MAX_BODY, has_tools=None, needs_ack=True)
+        return {"parcel": {"delivery_id": id, "content": content, "meta": meta}}
     return {"parcel": None}
 
 
