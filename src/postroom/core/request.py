@@ -76,11 +76,22 @@ def call_daemon(daemon: Daemon, method: str, path: str, body: Any = None, /, **q
         answer: Any = None if status == 204 else json.loads(data)
         refusal = read_error(answer["error"]) if status >= 400 else None
     except (OSError, LookupError, TypeError, ValueError) as error:
-        raise Unavailable(f"the daemon does not answer at {daemon.url}", hint="postroom serve") from error
+        raise explain_failure(daemon, error) from error
     if refusal:
         refusal.hint = _find_fix(status, path, refusal)
         raise refusal
     return answer
+
+
+def explain_failure(daemon: Daemon, error: Exception) -> Unavailable:
+    """Return the error for a request without a usable answer. To start the daemon helps only if nobody listens."""
+    if isinstance(error, PermissionError):
+        hint = "in an agent's sandbox, call Postroom's MCP tools instead"
+        return Unavailable(f"this process may not connect to {daemon.url}: {error.strerror}", hint=hint)
+    if isinstance(error, FileNotFoundError | ConnectionRefusedError):
+        return Unavailable(f"the daemon does not answer at {daemon.url}", hint="postroom serve")
+    cause = error if isinstance(error, OSError) else "the response is missing or unreadable"
+    return Unavailable(f"the daemon does not answer at {daemon.url}: {cause}", hint="postroom doctor")
 
 
 def list_names(path: str) -> list[str]:
@@ -111,7 +122,7 @@ def _send_to_port(daemon: Daemon, request: Request) -> tuple[int, bytes]:
         response = connection.getresponse()
         return response.status, response.read()
     except HTTPException as error:
-        raise ConnectionError from error
+        raise ConnectionError(error) from error
 
 
 def _send_to_socket(daemon: Daemon, request: Request) -> tuple[int, bytes]:
@@ -158,7 +169,7 @@ def call_until(ask: Callable[[float], Any], wait_s: float, is_enough: Callable[[
             answer = ask(min(left, LONGEST_WAIT_S))
             if is_enough(answer) or time.monotonic() >= deadline:
                 return answer
-        except Unavailable:
-            if not left:
+        except Unavailable as error:
+            if not left or isinstance(error.__cause__, PermissionError):
                 raise
             time.sleep(min(left, 1))

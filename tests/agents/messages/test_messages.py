@@ -1,11 +1,13 @@
 """Mail between agents, seen over HTTP."""
 
 import asyncio
+import errno
 from typing import Any
+from unittest import mock
 
 import pytest
 
-from cli.in_process import run_command
+from cli.in_process import refuse, run_command
 from commands import postroom
 from conftest import Post
 from engines import on_sqlite
@@ -311,3 +313,13 @@ async def test_mail_at_the_command_line(post: Post, bob: Client) -> None:
     assert "bob" in (await run_command(post, "message", "list", "--agent", "anna"))[1]
     assert (await run_command(post, "message", "cancel", id))[0] == 1
     assert "anna" in (await run_command(post, "agents"))[1]
+
+
+@pytest.mark.parametrize("command", ["ack msg_123456", "inbox --follow", "inbox --wait 1h"])
+def test_a_sandbox_is_not_taken_for_a_missing_daemon(tmp_path, command):
+    denial = PermissionError(errno.EPERM, "Operation not permitted")
+    with mock.patch("postroom.core.request._open_socket", side_effect=denial):
+        error = refuse(tmp_path, *command.split())
+    assert "Operation not permitted" in error
+    assert "MCP tools" in error
+    assert "postroom serve" not in error

@@ -95,7 +95,8 @@ def request_bytes(
             error = json.loads(data)["error"]
             raise read_error(error) if status == 503 else Refused(error)
     except (OSError, LookupError, TypeError, ValueError) as cause:
-        raise Unreachable(f"the daemon does not answer at {daemon.url}", hint="postroom serve") from cause
+        failure = connect.explain_failure(daemon, cause)
+        raise Unreachable(str(failure), hint=failure.hint) from cause
     return data
 
 
