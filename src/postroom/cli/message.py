@@ -140,7 +140,7 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
 
     def read(since: str | None, wait_s: float) -> list[Any]:
         def ask(left: float) -> Any:
-            return call("GET", "/v1/inbox", agent=name, since=since, wait_s=left)
+            return call("GET", "/v1/inbox", agent=name, since=since, wait_s=left, peek=since is None)
 
         page = call_until(ask, wait_s, lambda page: bool(page["messages"]))
         if page.get("has_more") and not (everything or follow):
@@ -150,17 +150,42 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
     messages = read("" if everything else None, wait)
     while everything and messages and (later := read(messages[-1]["id"], 0)):
         messages += later
-    while follow:
+    if everything and follow:
         for mail in messages:
-            click.echo(output.to_json(mail, None) if output.as_json() else _format(mail))
+            _print(mail)
+        messages = []
+    while follow:
+        _print_each(messages, name, retry_s=math.inf)
         messages = read(None, math.inf)
     if wait and not messages:
         raise TooSlow("no message has come", hint="postroom inbox --all")
-    output.answer(messages, "\n".join(map(_format, messages)) or "Nothing new. Show old messages: postroom inbox --all")
+    if messages and not everything and not output.as_json():
+        _print_each(messages, name)
+    else:
+        text = "\n".join(map(_format, messages))
+        output.answer(messages, text or "Nothing new. Show old messages: postroom inbox --all")
+        if messages and not everything:
+            _mark_delivered(messages, name)
     if messages:
         newest = messages[-1]
         remember(newest["id"])
         output.next_steps(f"postroom send {output.clean(newest['sender'])} TEXT --reply-to {short(newest['id'])}")
+
+
+def _print(mail: dict[str, Any]) -> None:
+    click.echo(output.to_json(mail, None) if output.as_json() else _format(mail))
+
+
+def _print_each(messages: list[Any], agent: str | None, retry_s: float = 0) -> None:
+    """Print and mark one message at a time, so that the others stay queued if the reader leaves."""
+    for mail in messages:
+        _print(mail)
+        _mark_delivered([mail], agent, retry_s)
+
+
+def _mark_delivered(messages: list[Any], agent: str | None = None, retry_s: float = 0) -> None:
+    shown = {"ids": [mail["id"] for mail in messages], "agent": agent}
+    call_until(lambda _: call("POST", "/v1/inbox/delivered", shown), retry_s, lambda _: True)
 
 
 @click.command(cls=Command)

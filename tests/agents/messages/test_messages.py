@@ -323,3 +323,29 @@ def test_a_sandbox_is_not_taken_for_a_missing_daemon(tmp_path, command):
     assert "Operation not permitted" in error
     assert "MCP tools" in error
     assert "postroom serve" not in error
+
+
+@pytest.mark.parametrize(
+    ("flags", "writes", "left"), [("", 0, "abc"), ("--json", 0, "abc"), ("", 2, "c"), ("--follow", 1, "bc")]
+)
+async def test_a_message_that_was_not_printed_stays_queued(post, anna, bob, flags, writes, left):
+    for body in "abc":
+        await send(anna, "bob", body)
+    with (
+        mock.patch("click.echo", side_effect=[*[None] * writes, OSError("full")]),
+        pytest.raises(OSError, match="full"),
+    ):
+        await run_command(post, "inbox", "bob", *flags.split())
+    assert await inbox(bob) == list(left)
+
+
+async def test_another_token_can_neither_peek_nor_mark(post, anna, bob):
+    await inbox(bob)
+    sent = await send(anna, "bob")
+    stranger = Caller("carl", "agent", token="carl")
+    with pytest.raises(Forbidden):
+        await post.app.state.messages.peek(stranger, agent="bob")
+    with pytest.raises(Forbidden):
+        await post.app.state.messages.confirm(stranger, [sent["message"]["id"]], "bob")
+    await post.app.state.messages.confirm(stranger, [sent["message"]["id"]])
+    assert await inbox(bob) == ["Hello"]

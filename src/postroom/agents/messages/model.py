@@ -179,6 +179,13 @@ class NewMessage(Input):
         return self
 
 
+class ShownMessages(Input):
+    """Queued messages that their recipient has been shown."""
+
+    ids: Annotated[list[Id], Field(max_length=200)]
+    agent: Annotated[Id, Field(description="Defaults to the caller.")] | None = None
+
+
 class MessageFilter(Input):
     """Which messages to list."""
 

@@ -63,5 +63,11 @@ async def read_inbox(
 ) -> Inbox:
     """Fetch new messages and mark them delivered. `has_more` is true if `limit` left some out."""
     if peek:
-        return await service.peek(caller, limit, wait_s)
+        return await service.peek(caller, limit, wait_s, agent)
     return await service.read_inbox(caller, agent, since, limit, wait_s)
+
+
+@operation("POST /v1/inbox/delivered", status=204)
+async def confirm(shown: model.ShownMessages, service: Messages, caller: Caller) -> None:
+    """Mark messages delivered that were read with `peek`."""
+    await service.confirm(caller, shown.ids, shown.agent)

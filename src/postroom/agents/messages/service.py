@@ -129,18 +129,23 @@ class Messages:
             self.db.signals.publish([change for each in found for change in changes(each.id, "delivered", [name])])
         return Inbox(name, found, has_more=has_more)
 
-    async def peek(self, caller: Caller, limit: int = 50, wait_s: float = 0) -> Inbox:
-        """Return what waits for the caller, and wait for the first message. It does not count as delivered."""
+    async def peek(self, caller: Caller, limit: int = 50, wait_s: float = 0, agent: str | None = None) -> Inbox:
+        """Return what waits for an agent, and wait for the first message. It does not count as delivered."""
+        name = await self._inbox(caller, agent, reads_only=False)
 
         async def look() -> list[Message]:
-            return [
-                message
-                for id in await self.store.waiting(caller.name, limit + 1)
-                for message in await self.store.get(id)
-            ]
+            return [message for id in await self.store.waiting(name, limit + 1) for message in await self.store.get(id)]
 
-        found = await self.db.signals.wait(look, [f"agent:{caller.name}"], wait_s, _keep)
-        return Inbox(caller.name, found[:limit], has_more=len(found) > limit)
+        found = await self.db.signals.wait(look, [f"agent:{name}"], wait_s, _keep)
+        return Inbox(name, found[:limit], has_more=len(found) > limit)
+
+    async def confirm(self, caller: Caller, ids: Sequence[str], agent: str | None = None) -> None:
+        """Deliver messages that were shown after `peek`. A run's mail is left to its hook, as in `read_inbox`."""
+        name = await self._inbox(caller, agent, reads_only=False)
+        if caller.run and caller.run.has_mail_hook:
+            return
+        if await self.agents.store.get(name):
+            await self.mark_delivered(name, ids)
 
     async def open_inbox(self, agent: str) -> None:
         """Let a name receive mail before any token has used it."""
