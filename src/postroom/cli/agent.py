@@ -20,6 +20,8 @@ PLACES = {"tmux": "in this pane", "opencode": "in its session", None: "when it r
 
 
 def _describe_state(agent: dict[str, Any]) -> str:
+    if agent.get("awaits"):
+        return f"waits for {agent['awaits']}"
     is_there = agent["alive"] or agent.get("endpoint_id")
     return str(agent["status"] or ("working" if agent["todo"] else "idle" if is_there else "away")).removeprefix("is ")
 

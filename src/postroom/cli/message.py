@@ -104,7 +104,7 @@ def _format(mail: dict[str, Any]) -> str:
 @click.argument("text")
 @click.option("--reply-to", type=Id("message"), help="The id of the message to reply to.")
 @click.option("--urgent", "priority", flag_value="urgent", help="Deliver ahead of other queued messages.")
-@click.option("--wait", type=Duration(), default="0s", help="Wait this long for a reply; exit code 4 on timeout.")
+@click.option("--wait", type=Duration(), default="0s", help="Wait this long for a reply; exit code 4 without one.")
 def send(to: str, text: str, wait: float, **more: Any) -> None:
     """Send a message to an agent, or to channel:NAME. Use - as TEXT to read stdin."""
     from postroom.core.ids import new_id
@@ -119,7 +119,16 @@ def send(to: str, text: str, wait: float, **more: Any) -> None:
         why = f": {sent['warning']}" if sent["warning"] else ""
         output.answer(sent, f"{click.style(short(id), bold=True)} {output.clean(say_state(sent) + why)}")
         return
-    found = call_until(lambda left: call("GET", f"/v1/messages/{id}", until="answered", wait_s=left), wait, _is_over)
+    path = f"/v1/messages/{id}"
+    found = call_until(lambda left: call("GET", path, until="answered", or_asked=True, wait_s=left), wait, _is_over)
+    if question := found.get("question"):
+        if output.as_json():
+            click.echo(output.to_json(found))
+        else:
+            click.echo(f"Not the reply, but a question for you:\n{_format(question)}", err=True)
+        _mark_delivered([question])
+        hint = f"postroom send {question['sender']} TEXT --reply-to {short(question['id'])}"
+        raise TooSlow(f"{to} cannot answer until you have answered {question['sender']}", hint=hint)
     if not found["answers"]:
         raise TooSlow(f"{to} has not answered", hint=f"postroom message show {short(id)}")
     output.answer(found, "\n".join(map(_format, found["answers"])))
@@ -127,7 +136,9 @@ def send(to: str, text: str, wait: float, **more: Any) -> None:
 
 def _is_over(sent: Sent) -> bool:
     """Return whether there is an answer, or nobody who could give one."""
-    return bool(sent["answers"]) or all(delivery["state"] == "failed" for delivery in sent["deliveries"])
+    if sent["answers"] or sent.get("question"):
+        return True
+    return all(delivery["state"] == "failed" for delivery in sent["deliveries"])
 
 
 @click.command(cls=Command)

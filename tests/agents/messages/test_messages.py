@@ -11,7 +11,10 @@ from cli.in_process import refuse, run_command
 from commands import postroom
 from conftest import Post
 from engines import on_sqlite
+from patience import PATIENCE_S
+from postroom.agents.identity.model import ReplyWait
 from postroom.agents.messages.model import Inbox
+from postroom.agents.messages.service import find_deadlock
 from postroom.cli.output import short
 from postroom.client import Client
 from postroom.core.auth.model import Caller
@@ -349,3 +352,37 @@ async def test_another_token_can_neither_peek_nor_mark(post, anna, bob):
         await post.app.state.messages.confirm(stranger, [sent["message"]["id"]], "bob")
     await post.app.state.messages.confirm(stranger, [sent["message"]["id"]])
     assert await inbox(bob) == ["Hello"]
+
+
+@pytest.mark.parametrize(
+    ("pairs", "own", "question"),
+    [
+        ("ab ba", "ba", "ab"),
+        ("ab ba", "ab", None),
+        ("ab bc", "bc", None),
+        ("ab bc ca", "ca", "bc"),
+        ("ab ba ca", "ca", None),
+        ("ab", "ba", None),
+    ],
+)
+def test_only_the_wait_that_closes_a_circle_gives_way(pairs, own, question):
+    waits = [ReplyWait(pair[0], pair[1], pair, seq) for seq, pair in enumerate(pairs.split())]
+    assert find_deadlock(own, waits) == question
+
+
+async def test_of_two_who_wait_for_each_other_the_second_is_shown_the_question(post, anna, bob):
+    await send(anna, "bob", "Which port?", id="first")
+    waiting = asyncio.create_task(anna.request("GET", "/v1/messages/first?until=answered&or_asked=true&wait_s=50"))
+    async with asyncio.timeout(PATIENCE_S):
+        while "waits for a reply from bob" not in (await run_command(post, "agents"))[1]:
+            await asyncio.sleep(0.02)
+    code, output, errors = await run_command(post, "send", "anna", "Which host?", "--wait", "50", agent="bob")
+    assert code == 4
+    assert output == ""
+    assert "Which port?" in errors
+    assert "postroom send anna TEXT --reply-to" in errors
+    assert await inbox(bob) == []
+    await send(bob, "anna", "5432", reply_to="first")
+    assert (await waiting)["answers"][0]["body"] == "5432"
+    assert "waits for" not in (await run_command(post, "agents"))[1]
+    assert "Which host?" in await inbox(anna)

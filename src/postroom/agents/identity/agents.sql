@@ -153,6 +153,12 @@ on conflict (kind, topic, agent) do nothing;
 select agent, kind, topic from subscriptions
 order by agent, kind, topic;
 
+-- name: reply_waits
+select created_by, agent, id, messages.seq from deliveries
+join messages on id = message_id
+where awaited_until > {now} and state <> 'failed'
+  and not exists (select 1 from messages as reply where reply.reply_to = message_id);
+
 -- name: saw
 update agents
 set seen_at = {now}, worked_at = case when rows.working then {now} else worked_at end

@@ -104,6 +104,8 @@ class AgentView(Agent):
     """Whether it was seen in the last minute."""
     todo: str | None
     """What it works on."""
+    awaits: str | None = None
+    """Why it may be idle with its todo: `its steps`, or `a reply from NAME`."""
     branch: str | None = None
     channels: list[str] = field(default_factory=list)
     repositories: list[str] = field(default_factory=list)
@@ -117,6 +119,15 @@ class AgentView(Agent):
         if not (self.todo or self.alive or self.endpoint_id):
             return "gone"
         return "running" if self.todo or self.status == "is working" else "waiting"
+
+
+class ReplyWait(NamedTuple):
+    """An agent that is blocked until its message is answered."""
+
+    sender: str
+    recipient: str
+    message_id: str
+    seq: int
 
 
 class Attachment(Input):

@@ -222,7 +222,10 @@ class Agents:
         """Return all agents, and what they listen to."""
         agents = await self.store.all(ALIVE_MS)
         subscriptions = await self.store.subscriptions()
+        awaited = {wait.sender: wait.recipient for wait in await self.store.reply_waits()}
         for agent in agents:
+            if agent.name in awaited:
+                agent.awaits = f"a reply from {awaited[agent.name]}"
             topics = {"channel": agent.channels, "repository": agent.repositories, "queue": agent.queues}
             for name, kind, topic in subscriptions:
                 if name == agent.name and (kind != "queue" or caller.may_use(topic)):

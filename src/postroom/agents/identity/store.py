@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, local_reach
+from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, ReplyWait, local_reach
 from postroom.core.db import Database, Transaction
 from postroom.core.ids import new_id
 
@@ -111,6 +111,10 @@ class AgentStore:
     async def subscriptions(self) -> list[tuple[str, str, str]]:
         """Return agent, kind and topic of all subscriptions."""
         return [(agent, kind, topic) for agent, kind, topic in await self.db.run("agents.subscriptions")]
+
+    async def reply_waits(self) -> list[ReplyWait]:
+        """Return who waits for whose reply now."""
+        return [ReplyWait(*row) for row in await self.db.run("agents.reply_waits")]
 
     async def saw(self, seen: Mapping[str, bool]) -> None:
         """Note that agents were seen, and whether they worked."""

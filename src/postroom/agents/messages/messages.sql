@@ -91,6 +91,10 @@ select * from messages
 where reply_to = :id
 order by seq;
 
+-- name: await_reply
+update deliveries set awaited_until = {now} + cast(:wait_ms as bigint)
+where message_id = :id;
+
 -- name: find
 select * from messages
 where seq < coalesce(:cursor, 9223372036854775807) and (

@@ -80,6 +80,8 @@ class Delivery:
     """The address of its agent at the last attempt."""
     in_doubt: bool = False
     """Whether an attempt had an unknown outcome: the message may have arrived despite a failure, or twice."""
+    awaited_until: Annotated[Time | None, Field(exclude=True)] = None
+    """Set while the sender is blocked in a wait for the reply."""
 
     def __post_init__(self) -> None:
         self.in_doubt = bool(self.in_doubt)  # SQLite returns 0 or 1
@@ -98,6 +100,8 @@ class Receipt:
     deliveries: list[Delivery]
     answers: list[Message] = field(default_factory=list)
     """Messages that reply to it, oldest first."""
+    question: Message | None = None
+    """With `or_asked`: a message that the caller has to answer before its own can be answered."""
 
 
 @dataclass

@@ -28,9 +28,18 @@ async def history(wanted: model.MessageFilter, service: Messages, caller: Caller
 
 
 @operation("GET /v1/messages/{id}", waits=True)
-async def get(id: Id, service: Messages, caller: Caller, until: Progress | None = None, wait_s: Wait = 0) -> Receipt:
+async def get(
+    id: Id,
+    service: Messages,
+    caller: Caller,
+    until: Progress | None = None,
+    wait_s: Wait = 0,
+    or_asked: Annotated[
+        bool, Field(description="Stop waiting for an answer if the recipient waits for yours.")
+    ] = False,
+) -> Receipt:
     """Get a message, optionally long-polling until it is delivered, acknowledged or answered."""
-    return await service.get(caller, id, until, wait_s)
+    return await service.get(caller, id, until, wait_s, or_asked=or_asked)
 
 
 @operation("POST /v1/messages/{id}/ack")

@@ -1,10 +1,13 @@
 """What mail does: who may send and read what, and who is woken by it."""
 
+import asyncio
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import asynccontextmanager, nullcontext
 from dataclasses import replace
 
+from postroom.agents.identity.model import ReplyWait
 from postroom.agents.identity.service import ALIVE_MS, Agents
 from postroom.agents.messages.model import (
     ATTEMPT_TIMEOUT_S,
@@ -82,19 +85,40 @@ class Messages:
             talk.append((time.monotonic(), sender))
         return len(talk) > MOST_ANSWERS
 
-    async def get(self, caller: Caller, id: str, until: Progress | None = None, wait_s: float = 0) -> Receipt:
+    async def get(
+        self, caller: Caller, id: str, until: Progress | None = None, wait_s: float = 0, *, or_asked: bool = False
+    ) -> Receipt:
         """Return a message, and wait until it has come so far or can come no further.
 
-        Six characters of its id are enough.
+        Six characters of its id are enough. With `or_asked`, a wait for the answer also ends at a deadlock.
         """
         message = (await self._find(caller, id)).message
+        awaits_reply = until == "answered" and wait_s > 0 and message.created_by == caller.name and not message.channel
 
         async def look() -> list[Receipt]:
             receipt = await self._read(caller, message)
-            return [receipt] if _has_come(receipt, until) else []
+            if _has_come(receipt, until):
+                return [receipt]
+            if awaits_reply and or_asked:
+                question_id = find_deadlock(message.id, await self.agents.store.reply_waits())
+                if question_id:
+                    [receipt.question] = await self.store.get(question_id)
+                    return [receipt]
+            return []
 
-        found = await self.db.signals.wait(look, [f"message:{message.id}"], wait_s, _keep)
+        async with self._awaiting_reply(message.id, wait_s) if awaits_reply else nullcontext():
+            found = await self.db.signals.wait(look, [f"message:{message.id}"], wait_s, _keep)
         return found[0] if found else await self._read(caller, message)
+
+    @asynccontextmanager
+    async def _awaiting_reply(self, id: str, wait_s: float) -> AsyncIterator[None]:
+        try:
+            await self.store.await_reply(id, wait_s)
+            yield
+        except asyncio.CancelledError:
+            self.db.signals.undo_later(self.store.await_reply(id, None))
+            raise
+        await self.store.await_reply(id, None)
 
     async def read_inbox(
         self, caller: Caller, agent: str | None = None, since: str | None = None, limit: int = 50, wait_s: float = 0
@@ -303,6 +327,23 @@ class Messages:
                 lately = "lately" if agent.seen_at else "yet"
                 return f"nobody has used the name {agent.name} {lately}: the message waits"
         return None
+
+
+def find_deadlock(id: str, waits: Sequence[ReplyWait]) -> str | None:
+    """Return the question for this message's sender, if its wait is the newest in a circle. So only one gives way."""
+    own = next((wait for wait in waits if wait.message_id == id), None)
+    if own is None:
+        return None
+    needed = [own.recipient]
+    for name in needed:
+        for wait in waits:
+            if wait.sender != name or wait.seq >= own.seq:
+                continue
+            if wait.recipient == own.sender:
+                return wait.message_id
+            if wait.recipient not in needed:
+                needed.append(wait.recipient)
+    return None
 
 
 async def _keep(_: object) -> None:

@@ -118,6 +118,10 @@ class MessageStore:
         """Return the messages that reply to one, oldest first."""
         return [Message(*row) for row in await self.db.run("messages.answers", id=id)]
 
+    async def await_reply(self, id: str, wait_s: float | None) -> None:
+        """Record for how long a message's sender waits for the reply. None: it has stopped."""
+        await self.db.run("messages.await_reply", id=id, wait_ms=None if wait_s is None else int(1000 * wait_s))
+
     async def find(self, wanted: MessageFilter) -> list[Message]:
         """Return messages, newest first."""
         return [Message(*row) for row in await self.db.run("messages.find", **vars(wanted))]

@@ -1,2 +1,6 @@
 -- Whether the agent's program has Postroom's MCP tools. Null: nobody has said.
 alter table agents add column has_tools boolean;
+
+-- Set while the message's sender is blocked in a wait for the reply.
+alter table deliveries add column awaited_until bigint;
+create index deliveries_awaited on deliveries (awaited_until) where awaited_until is not null;
