@@ -22,6 +22,7 @@ from postroom.agents.coordination import socket as lines
 from postroom.agents.coordination.socket import listen
 from postroom.agents.delivery import opencode
 from postroom.agents.delivery.tmux import Tmux
+from postroom.coordination import CoordinationEngineAdapter, WakeRequest
 from postroom.core.caller import read_process
 from postroom.core.settings import OpencodeServer, Settings
 from postroom.errors import Unavailable
@@ -353,3 +354,23 @@ async def test_the_page_about_the_protocol_shows_a_request_that_works(post: Post
     gita.repository(request["target_repo"])
     await register(post, "ann", request["target_repo"])
     assert (await exchange(post, json.dumps(request).encode() + b"\n"))["ok"]
+
+
+async def test_an_agent_is_found_in_a_repository_that_gita_adds_or_renames_later(
+    post, anna, bob, tmp_path, monkeypatch
+):
+    registry = Gita(tmp_path / "late")
+    monkeypatch.setenv("GITA_PROJECT_HOME", str(registry.home))
+    headers = {"postroom-directory": str(registry.home / "work/shop")}
+    attached = (await anna.http.post("/v1/agents", json={}, headers=headers)).json()
+    await bob.http.post("/v1/agents", json={"repositories": ["blog"]}, headers=headers)
+    registry.repository("coordination-engine")
+    registry.repository("shop")
+    adapter = CoordinationEngineAdapter(post.settings.terminal_socket)
+    sent = await asyncio.to_thread(adapter.wake, WakeRequest("shop", "Wake up.", "lease-1", "trigger-1"))
+    assert sent["endpoint_id"] == attached["endpoint_id"]
+    registry.run("rename", "shop", "store")
+    sent = await ask(post, "send", client_id="engine", idempotency_key="2", target_repo="store", body="Wake up.")
+    assert sent["endpoint_id"] == attached["endpoint_id"]
+    endpoints = (await ask(post, "endpoints"))["endpoints"]
+    assert [endpoint["repositories"] for endpoint in endpoints] == [["store"], ["blog"]]

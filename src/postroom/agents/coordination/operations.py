@@ -147,6 +147,7 @@ class Operations:
 
     async def endpoints(self, target_repo: Key | None = None, live: bool | None = None) -> Answer:
         """List the places where agents are attached now."""
+        await self.agents.follow_gita()
         agents = await self.agents.list_agents(OPERATOR)
         if target_repo:
             agents = [agent for agent in agents if target_repo in agent.repositories]
@@ -262,6 +263,9 @@ class Operations:
         """Return the live endpoint that is meant, or the one that a message with this key has gone to."""
         await self.agents.leave_closed()
         living = await self.store.living(repository)
+        if not living:
+            await self.agents.follow_gita()
+            living = await self.store.living(repository)
         if endpoint_id in living or (endpoint_id is None and len(living) == 1):
             return endpoint_id or living[0]
         if known := await self.store.known(*key):

@@ -149,6 +149,24 @@ select kind, topic, :name from {rows: kind text, topic text}
 where true
 on conflict (kind, topic, agent) do nothing;
 
+-- name: set_gita_directory
+update agents set gita_directory = :directory
+where name = :name;
+
+-- name: gita_directories
+select name, gita_directory, topic from agents
+left join subscriptions on agent = name and kind = 'repository'
+where gita_directory is not null and endpoint_id is not null and reach in ('any', :reach);
+
+-- name: lock_gita_directory
+select name from agents
+where name = :name and gita_directory = :directory
+{for update};
+
+-- name: leave_repositories
+delete from subscriptions
+where agent = :name and kind = 'repository';
+
 -- name: subscriptions
 select agent, kind, topic from subscriptions
 order by agent, kind, topic;

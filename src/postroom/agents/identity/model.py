@@ -67,6 +67,8 @@ class Agent:
     """Why nothing is written now, in words."""
     has_tools: Annotated[bool | None, HIDDEN]
     """Whether its program has Postroom's MCP tools. None: that is not known."""
+    gita_directory: Annotated[str | None, HIDDEN]
+    """The folder whose name in gita it listens to. None: the attachment has named its repositories."""
 
 
 class Origin(NamedTuple):

@@ -165,6 +165,7 @@ class Agents:
             )
             if agent:
                 await store.move_ids(name, address.ids)
+                await store.set_gita_directory(name, None if wanted.repositories else origin.directory)
                 await store.subscribe(name, [(kind, topic) for kind, topics in topics.items() for topic in topics])
             return agent
 
@@ -190,6 +191,17 @@ class Agents:
         agent = await self.get(await self.resolve(caller, name))
         await self.store.add_topics(agent.name, [("queue", queue)])
         self.db.signals.publish([Change(f"queue:{queue}")])
+
+    async def follow_gita(self) -> None:
+        """Subscribe agents to the repositories that gita has added or renamed since they were attached."""
+        changes = [
+            (name, directory, repository)
+            for name, directory, known in await self.store.gita_directories()
+            for repository in find_repositories(directory)
+            if repository != known
+        ]
+        if changes:
+            await self.db.transaction(lambda tx: AgentStore(tx).rename_repositories(changes))
 
     async def remove(self, caller: Caller, name: str) -> None:
         """Forget an agent that has gone. Its name is free, and its messages wait for whoever takes it."""
@@ -251,6 +263,7 @@ class Agents:
         if time.monotonic() > self.looked_at + LOOK_EVERY_S:
             self.looked_at = time.monotonic()
             self.names.clear()
+            await self.follow_gita()
             await self._find_living()
 
     def _report_leave(self, name: str) -> None:

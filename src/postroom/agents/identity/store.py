@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, ReplyWait, local_reach
-from postroom.core.db import Database, Transaction
+from postroom.core.db import Database, Row, Transaction
 from postroom.core.ids import new_id
 
 
@@ -107,6 +107,21 @@ class AgentStore:
         """Let the agent also listen to these topics."""
         rows = [{"kind": kind, "topic": topic} for kind, topic in topics]
         await self.db.run("agents.subscribe", name=name, rows=rows)
+
+    async def set_gita_directory(self, name: str, directory: str | None) -> None:
+        """Let the agent follow gita's name for this folder, or for none."""
+        await self.db.run("agents.set_gita_directory", name=name, directory=directory)
+
+    async def gita_directories(self) -> list[Row]:
+        """Return name, folder and present repository of the attached agents that follow gita."""
+        return await self.db.run("agents.gita_directories", reach=local_reach())
+
+    async def rename_repositories(self, changes: Collection[tuple[str, str, str]]) -> None:
+        """Apply rows of name, folder and new repository, except to agents that were attached elsewhere meanwhile."""
+        for name, directory, repository in sorted(changes):
+            if await self.db.run("agents.lock_gita_directory", name=name, directory=directory):
+                await self.db.run("agents.leave_repositories", name=name)
+                await self.add_topics(name, [("repository", repository)])
 
     async def subscriptions(self) -> list[tuple[str, str, str]]:
         """Return agent, kind and topic of all subscriptions."""

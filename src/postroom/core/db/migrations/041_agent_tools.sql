@@ -4,3 +4,6 @@ alter table agents add column has_tools boolean;
 -- Set while the message's sender is blocked in a wait for the reply.
 alter table deliveries add column awaited_until bigint;
 create index deliveries_awaited on deliveries (awaited_until) where awaited_until is not null;
+
+-- The folder whose name in gita is the agent's repository. Null: the attachment has named its repositories.
+alter table agents add column gita_directory text;
