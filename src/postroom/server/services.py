@@ -13,6 +13,7 @@ from postroom.agents.delivery.adapter import Adapter
 from postroom.agents.delivery.dispatcher import Dispatcher
 from postroom.agents.delivery.missed_stops import MissedStops
 from postroom.agents.delivery.opencode import Opencode
+from postroom.agents.delivery.pane_watcher import PaneWatcher
 from postroom.agents.delivery.programs import Program
 from postroom.agents.delivery.session import Sessions
 from postroom.agents.identity.model import local_reach
@@ -144,6 +145,7 @@ class Services(CoreServices):
             self.issues.outlets.tick,
             *old_settings.configure(settings, self.messages, self.queues),
             self.agents.tick,
+            PaneWatcher(self.agents, panes.panes).tick,
             self.messages.tick,
             self.runners.steering.pass_on_unread,
             self.todos.tick,

@@ -527,7 +527,6 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
     await until(lambda: terminal.facts("sent"))
     assert terminal.facts("sent")[0].endswith(f"postroom ack {sent['message']['id']}]\nHello")
     terminal.tmux("kill-server")
-    post.app.state.agents.looked_at = 0  # it looks for closed panes by the real clock
     await post.let_pass(20)
     async with asyncio.timeout(PATIENCE_S):
         while (await anna.get(todo["id"]))["state"] == "claimed":

@@ -7,6 +7,8 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 import commands
 from cli.in_process import run_command
 from conftest import Post
@@ -14,7 +16,7 @@ from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.core.process import read_process
 from processes import client, serve, until
-from standins.simulated_tmux import also_simulated
+from standins.simulated_tmux import also_simulated, only_simulated
 from standins.terminal import Terminal
 
 SHOW = "env | grep -E '^(POSTROOM_AGENT|POSTROOM_LAUNCH_ID|CLAUDE_CODE_SESSION_ID)='"
@@ -108,3 +110,61 @@ async def test_attach_lists_the_waiting_messages_and_detach_keeps_them(post):
     assert "waiting: anna: Welcome" in await say("attach robin --inbox --channel news")
     assert "Messages for robin will stay queued" in await say("detach robin")
     assert "Welcome" in await say("inbox robin")
+
+
+async def await_agent(post, name, condition):
+    async with asyncio.timeout(PATIENCE_S):
+        while True:
+            await post.let_pass(0)
+            agent = await post.app.state.agents.get(name)
+            if condition(agent):
+                return agent
+            await asyncio.sleep(0.02)
+
+
+async def test_an_agent_is_away_from_the_end_of_its_program_until_the_next_one_starts(post, anna, terminal):
+    terminal.pane = terminal.open("bash --norc")
+    terminal.tmux("kill-pane", "-t", "%0")
+    place = {"name": "robin", "place": f"tmux:{terminal.socket}:1:{terminal.pane}"}
+    attached = await anna.request("POST", "/v1/agents", place)
+    assert (await await_agent(post, "robin", lambda agent: agent.status)).endpoint_id
+    terminal.type(terminal.command, "Enter")
+    await await_agent(post, "robin", lambda agent: agent.status == "is idle")
+    await terminal.order(ended=True)
+    assert (await await_agent(post, "robin", lambda agent: not agent.endpoint_id)).status is None
+    await anna.send("Welcome back", recipient="robin")
+    terminal.type(terminal.command, "Enter")
+    await await_agent(post, "robin", lambda agent: agent.endpoint_id == attached["endpoint_id"])
+    await until(lambda: terminal.facts("sent"))
+
+
+@only_simulated
+@pytest.mark.parametrize("meanwhile", ["nothing", "detached", "replaced"])
+async def test_a_killed_agent_keeps_its_pane_for_the_next_program(post, anna, terminal, meanwhile):
+    pane = f"tmux:{terminal.socket}:4242:%0"
+
+    def headers(program):
+        return {"postroom-ids": f"{read_process(program.pid).id},{pane}"}
+
+    async with post.agent("robin") as robin:
+        with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as program:
+            await robin.http.post("/v1/agents", json={}, headers=headers(program))
+            await await_agent(post, "robin", lambda agent: agent.status)
+        assert (await await_agent(post, "robin", lambda agent: not agent.endpoint_id)).status is None
+        if meanwhile == "detached":
+            await anna.request("DELETE", "/v1/agents/robin")
+        if meanwhile == "replaced":
+            await anna.request("POST", "/v1/agents", {"name": "carl", "place": pane})
+        with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as program:
+            await robin.http.get("/v1/agents", headers=headers(program))
+            agent = await post.app.state.agents.get("robin")
+    assert bool(agent.endpoint_id) == (meanwhile == "nothing")
+
+
+@only_simulated
+async def test_an_agent_whose_pane_is_reused_has_no_state(post, anna, terminal):
+    await terminal.order(dialog=True)
+    for name in ("robin", "carl"):
+        await anna.request("POST", "/v1/agents", {"name": name, "place": f"tmux:{terminal.socket}:1:%0"})
+        await await_agent(post, name, lambda agent: agent.status)
+    assert (await post.app.state.agents.get("robin")).status is None

@@ -86,8 +86,10 @@ on conflict (agent) do update set ends_at = excluded.ends_at;
 -- The agent is due again with its next message, but not before a pause, and at its next regular look. A sender that sent a
 -- message meanwhile has set `look_at`, which then stays.
 update agents
-set held_by = null, held_until = null, waiting_for = :waiting_for, status = coalesce(:status, status),
-    status_since = case when status is distinct from coalesce(:status, status) then {now} else status_since end,
+set held_by = null, held_until = null, waiting_for = :waiting_for,
+    status = case when endpoint_id is not null then coalesce(:status, status) end,
+    status_since = case when endpoint_id is null then null
+                        when status is distinct from coalesce(:status, status) then {now} else status_since end,
     look_at = (
       select min(at) from (
         select look_at as at

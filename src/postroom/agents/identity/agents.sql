@@ -50,6 +50,7 @@ set token = excluded.token, program = excluded.program, directory = excluded.dir
     seen_at = excluded.seen_at
 where agents.token is null or (
   agents.token = excluded.token and agents.endpoint_id is null
+  and (agents.parked_endpoint_id is null or agents.adapter is distinct from 'tmux')
   and not exists (select 1 from agent_ids where agent = agents.name and substr(id, 1, 4) = 'pid:')
   and (coalesce(agents.program, agents.adapter) is not null or agents.seen_at < {now} - :alive_ms)
 )
@@ -101,6 +102,7 @@ values (:name, :token, :program, :directory, :adapter, :address, :endpoint_id, :
 on conflict (name) do update
 set token = coalesce(agents.token, excluded.token), program = coalesce(excluded.program, agents.program),
     directory = coalesce(excluded.directory, agents.directory), adapter = excluded.adapter, address = excluded.address,
+    parked_endpoint_id = null,
     endpoint_id = excluded.endpoint_id, reach = excluded.reach, ack_within_ms = excluded.ack_within_ms,
     max_attempts = excluded.max_attempts, attached_at = excluded.attached_at, seen_at = excluded.seen_at,
     look_at = excluded.look_at, has_tools = excluded.has_tools, status = null, status_since = null, waiting_for = null
@@ -109,21 +111,42 @@ returning *;
 
 -- name: leave_place
 -- One place has one agent: the one that was attached last.
-update agents set endpoint_id = null
-where adapter = :adapter and address = :address and name <> :name and endpoint_id is not null;
+update agents set endpoint_id = null, parked_endpoint_id = null, status = null, status_since = null, waiting_for = null
+where adapter = :adapter and address = :address and name <> :name
+  and coalesce(endpoint_id, parked_endpoint_id) is not null;
 
 -- name: in_panes
-select name, endpoint_id, address from agents
-where adapter = 'tmux' and endpoint_id is not null and reach = :reach;
+select * from agents
+where adapter = 'tmux' and coalesce(endpoint_id, parked_endpoint_id) is not null and reach = :reach;
 
 -- name: detach
-update agents set endpoint_id = null, status = null, status_since = null, waiting_for = null
-where name = :name and endpoint_id = coalesce(:endpoint_id, endpoint_id)
+update agents set endpoint_id = null, parked_endpoint_id = null, status = null, status_since = null, waiting_for = null
+where name = :name and coalesce(endpoint_id, parked_endpoint_id) = coalesce(:endpoint_id, endpoint_id, parked_endpoint_id)
+returning name;
+
+-- name: end_program
+-- An inbox, a webhook or a session of opencode's server needs no process, and stays attached.
+update agents
+set parked_endpoint_id = case when adapter = 'tmux' then endpoint_id end, endpoint_id = null,
+    status = null, status_since = null, waiting_for = null, has_tools = null
+where name = :name and endpoint_id = coalesce(:endpoint_id, endpoint_id) and (adapter = 'tmux' or address = '{}')
+  and not exists (select 1 from agent_ids where agent = :name and substr(id, 1, 4) = 'pid:')
+returning name;
+
+-- name: forget_session
+delete from sessions
+where agent = :name;
+
+-- name: resume
+update agents
+set endpoint_id = parked_endpoint_id, parked_endpoint_id = null, attached_at = {now}, seen_at = {now}, look_at = {now}
+where name = :name and adapter = 'tmux' and parked_endpoint_id is not null
 returning name;
 
 -- name: detach_revoked
 -- With a token ends all that was done with it. Its names are free again.
-update agents set token = null, endpoint_id = null
+update agents set token = null, endpoint_id = null,
+    parked_endpoint_id = null, status = null, status_since = null, waiting_for = null
 where token <> 'admin' and not exists (select 1 from tokens where tokens.name = agents.token)
 returning name;
 

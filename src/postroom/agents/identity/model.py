@@ -1,5 +1,6 @@
 """The nouns of agents: who receives messages and claims todos, and where."""
 
+import json
 import os
 import re
 from dataclasses import dataclass, field
@@ -69,6 +70,13 @@ class Agent:
     """Whether its program has Postroom's MCP tools. None: that is not known."""
     gita_directory: Annotated[str | None, HIDDEN]
     """The folder whose name in gita it listens to. None: the attachment has named its repositories."""
+    parked_endpoint_id: Annotated[str | None, HIDDEN]
+    """The endpoint of a pane whose program has ended. It is the agent's again when a program starts there."""
+
+    @property
+    def pane_pid(self) -> int:
+        """The first process of its tmux pane."""
+        return int(json.loads(self.address or "{}")["pane_pid"])
 
 
 class Origin(NamedTuple):

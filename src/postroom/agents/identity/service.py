@@ -2,7 +2,6 @@
 
 import asyncio
 import dataclasses
-import json
 import re
 import time
 from collections.abc import Awaitable, Callable, Sequence
@@ -22,7 +21,7 @@ from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 ALIVE_MS = 60_000
 """An agent is alive if it was seen in this time."""
 LOOK_EVERY_S = 5.0
-"""How often the processes and panes of agents are looked for."""
+"""How often the names of callers, and gita's names of repositories, are looked up again."""
 PANE = re.compile(r"tmux:(.+):\d+:(%\d+)")
 
 LocatePane = Callable[[str, str], Awaitable[Address]]
@@ -75,7 +74,8 @@ class Agents:
         for agent in {agent.name: agent for agent in known.values()}.values():
             ids = [id for id in known if known[id].name == agent.name]
             programs, pane = await self._programs(agent.name), next(filter(PANE.fullmatch, ids), None)
-            if (programs or agent.endpoint_id) and not await asyncio.to_thread(acts_for, process, programs, pane):
+            has_place = agent.endpoint_id or agent.parked_endpoint_id
+            if (programs or has_place) and not await asyncio.to_thread(acts_for, process, programs, pane):
                 origin = origin._replace(
                     ids=tuple(id for id in origin.ids if PANE.fullmatch(id) and id != pane),
                     name=None if origin.name == agent.name else origin.name,
@@ -214,9 +214,20 @@ class Agents:
 
     async def leave_closed(self) -> None:
         """Detach the agents whose panes on this machine have closed. The dispatcher looks less often."""
-        for name, endpoint_id, address in await self.store.in_panes():
-            if not read_process(int(json.loads(address)["pane_pid"])) and await self.store.detach(name, endpoint_id):
-                self.leave(name)
+        for agent in await self.store.in_panes():
+            if read_process(agent.pane_pid):
+                continue
+            if await self.store.detach(agent.name, agent.endpoint_id or agent.parked_endpoint_id) and agent.endpoint_id:
+                self.leave(agent.name)
+
+    async def end_program(self, name: str, endpoint_id: str | None = None) -> bool:
+        """Detach an agent whose program has ended, and return whether it was attached. It keeps its pane."""
+        return await self.db.transaction(lambda tx: AgentStore(tx).end_program(name, endpoint_id))
+
+    async def resume(self, name: str) -> None:
+        """Attach an agent again, since a program has started in the pane that it has kept."""
+        if await self.store.resume(name):
+            self.db.signals.publish([Change(f"agent:{name}", "", "attached", name)])
 
     def leave(self, name: str) -> None:
         """Note that an agent was seen to go."""
@@ -264,7 +275,7 @@ class Agents:
             self.looked_at = time.monotonic()
             self.names.clear()
             await self.follow_gita()
-            await self._find_living()
+        await self._find_living()
 
     def _report_leave(self, name: str) -> None:
         for callback in self.on_leave:
@@ -290,8 +301,7 @@ class Agents:
             await self.store.remove_ids(list(ended))
             self.names.clear()
             for name in set(ended.values()) - set(living.values()):
-                if (await self.get(name)).adapter == "session":
-                    await self.store.detach(name)
+                await self.end_program(name)
                 self.leave(name)
         return living
 
@@ -312,6 +322,8 @@ class Agents:
             if not process or own == name or name not in living.values():
                 name = await self._use(caller, name, origin)
                 await self.store.add_ids(name, ids)
+                if process and any(PANE.fullmatch(id) and agent.name == name for id, agent in known.items()):
+                    await self.resume(name)
                 return name
         if is_shell:
             return await self._use(caller, caller.token)

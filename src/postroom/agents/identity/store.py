@@ -90,9 +90,20 @@ class AgentStore:
         await self.db.run("agents.remove_all_ids", name=name)
         return True
 
-    async def in_panes(self) -> list[tuple[str, str, str]]:
-        """Return agent, endpoint and address of all attachments to panes on this machine."""
-        return [(name, id, address) for name, id, address in await self.db.run("agents.in_panes", reach=local_reach())]
+    async def in_panes(self) -> list[Agent]:
+        """Return the agents that have a pane on this machine, also if their program there has ended."""
+        return [Agent(*row) for row in await self.db.run("agents.in_panes", reach=local_reach())]
+
+    async def end_program(self, name: str, endpoint_id: str | None) -> bool:
+        """Detach an agent that has no process left, and forget what its hooks have said."""
+        if not await self.db.run("agents.end_program", name=name, endpoint_id=endpoint_id):
+            return False
+        await self.db.run("agents.forget_session", name=name)
+        return True
+
+    async def resume(self, name: str) -> bool:
+        """Give an agent its parked endpoint back."""
+        return bool(await self.db.run("agents.resume", name=name))
 
     async def detach_revoked(self) -> list[str]:
         """End the attachments of agents whose token is no more, and return their names."""

@@ -7,3 +7,6 @@ create index deliveries_awaited on deliveries (awaited_until) where awaited_unti
 
 -- The folder whose name in gita is the agent's repository. Null: the attachment has named its repositories.
 alter table agents add column gita_directory text;
+
+-- The endpoint of a pane whose program has ended. It is the agent's again when a program starts there.
+alter table agents add column parked_endpoint_id text;
