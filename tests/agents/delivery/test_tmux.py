@@ -7,6 +7,7 @@ import subprocess
 import time
 from collections.abc import Callable, Iterator
 from contextlib import nullcontext
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -24,7 +25,7 @@ from postroom.agents.delivery.programs import load_programs
 from postroom.agents.delivery.session import Sessions
 from postroom.agents.delivery.text import plain
 from postroom.agents.delivery.tmux import Tmux, locate
-from postroom.agents.identity.model import Agent
+from postroom.agents.identity.model import Agent, local_reach
 from postroom.client import Client
 from postroom.errors import Conflict, Invalid
 from processes import until
@@ -192,6 +193,16 @@ async def test_a_program_that_was_suspended_gets_nothing(terminal, adapter):
     await until(partial(terminal.has, "pane_current_command", "bash"))
     with pytest.raises(Busy, match="is not in front"):
         await adapter.deliver(agent, message())
+
+
+async def test_the_command_that_shows_an_agent_works_inside_tmux(terminal):
+    agent = replace(await terminal.attach(), adapter="tmux", endpoint_id="ep_1", reach=local_reach())
+    command = (await tmux.find_commands([agent]))["anna"]
+    terminal.pane = terminal.open("bash --norc")
+    terminal.open(f"env -u TMUX tmux -S {terminal.socket} attach -t {terminal.pane}")
+    await until(lambda: terminal.tmux("list-clients", "-F", "#{pane_id}") == terminal.pane)
+    terminal.type(command, "Enter")
+    await until(lambda: terminal.tmux("list-clients", "-F", "#{pane_id}") == "%0")
 
 
 async def test_a_shell_gets_nothing(terminal: Terminal, adapter: Tmux) -> None:

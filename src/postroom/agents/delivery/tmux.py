@@ -290,7 +290,7 @@ async def locate(socket: str, pane: str) -> Address:
 
 
 async def find_commands(agents: Iterable[Agent]) -> dict[str, str]:
-    """Return for each agent in an open pane here the command that shows it, such as `tmux attach -t shop:2.0`."""
+    """Return for each agent in an open pane here the shell command that shows it, inside tmux or outside."""
     commands: dict[str, str] = {}
     servers: defaultdict[str, dict[str, str]] = defaultdict(dict)
     for agent in agents:
@@ -303,7 +303,9 @@ async def find_commands(agents: Iterable[Agent]) -> dict[str, str]:
             panes = await _run("tmux", "-u", "-S", socket, "list-panes", "-aF", "#{pane_id} #S:#I.#P")
             for id, _, pane in (line.partition(" ") for line in panes.splitlines()):
                 if id in names:
-                    commands[names[id]] = shlex.join([*server, "attach", "-t", pane])
+                    attach = shlex.join([*server, "attach", "-t", pane])
+                    switch = shlex.join([*server, "switch-client", "-t", pane])
+                    commands[names[id]] = f"{attach} || {switch}"
     return commands
 
 
