@@ -36,6 +36,8 @@ def draw_tree(steps: list[Step], *, with_ids: bool = True) -> str:
         start = f"{short(id)}  {status}  " if with_ids else ""
         label = step["title"] if step["ref"] in (None, step["title"]) else f"{step['ref']}: {step['title']}"
         remark = _remark(step, names, has_parent=bool(branch))
+        if step.get("assignee") and step["status"] != "running":
+            remark = f"  for {output.clean(step['assignee'])}{remark}"
         lines.append(start + branch + output.clean(label) + click.style(remark, dim=True))
         for place, child in enumerate(reversed(children[id])):
             stack.append((child, indent + ("├─ " if place else "└─ "), indent + ("│  " if place else "   ")))

@@ -23,6 +23,7 @@ class Step(Record):
     """`held` waits for a predecessor that did not succeed."""
     blocked: Literal["approval", "answer", "dependency", "subject"] | None
     owner: str | None
+    assignee: str | None
     after: list[str]
     waits_for: dict[str, str]
     """The standing of each predecessor that still blocks the step, by id."""

@@ -164,6 +164,13 @@ def test_a_malformed_file_is_refused(text, cause):
         plan_file.parse(text)
 
 
+@pytest.mark.parametrize("dry_run", [False, True])
+async def test_a_blocked_step_is_shown_with_its_assignee(anna, dry_run):
+    steps = [{"ref": "a", "title": "Build"}, {"ref": "b", "title": "Ship", "after": ["a"], "assignee": "bob"}]
+    plan = await anna.request("POST", "/v1/plans", {"title": "Plan", "queue": "q", "steps": steps, "dry_run": dry_run})
+    assert "for bob" in draw_tree(plan["steps"]).splitlines()[1]
+
+
 def test_the_tree_of_a_long_chain_stays_narrow_and_in_order():
     step = {"ref": None, "status": "done", "blocked": None, "waits_for": {}}
     lines = draw_tree([step | {"id": str(n), "title": "t", "after": [str(n - 1)]} for n in range(3000)]).split("\n")

@@ -69,6 +69,7 @@ class PlanStep:
     """`held` waits for a predecessor that did not succeed. `failed` will be retried."""
     blocked: Blocked | None = None
     owner: str | None = None
+    assignee: str | None = None
     after: list[str] = field(default_factory=list)
     waits_for: dict[str, str] = field(default_factory=dict)
     """The standing of each predecessor that still blocks it."""

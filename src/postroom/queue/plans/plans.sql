@@ -94,7 +94,8 @@ order by todo_id
 limit :limit;
 
 -- name: steps
-select id, queue, title, trusted, blocked, owner, status from step_states
+select id, queue, title, trusted, blocked, owner, (select assignee from todos where todos.id = step_states.id), status
+from step_states
 where id {in ids}
 order by id;
 

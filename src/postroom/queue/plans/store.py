@@ -54,11 +54,19 @@ class PlanStore:
     async def steps(self, caller: Caller, refs: Mapping[str, str | None]) -> list[PlanStep]:
         """Return the todos, given as id and ref, that the caller may see."""
         steps = {}
-        for id, queue, title, trusted, blocked, owner, status in await self.db.run("plans.steps", ids=list(refs)):
+        rows = await self.db.run("plans.steps", ids=list(refs))
+        for id, queue, title, trusted, blocked, owner, assignee, status in rows:
             if caller.may_use(queue):
                 ref, title = (None, WITHHELD) if caller.trusted_only and not trusted else (refs[id], title)
                 steps[id] = PlanStep(
-                    id=id, ref=ref, queue=queue, title=title, status=status, blocked=blocked, owner=owner
+                    id=id,
+                    ref=ref,
+                    queue=queue,
+                    title=title,
+                    status=status,
+                    blocked=blocked,
+                    owner=owner,
+                    assignee=assignee,
                 )
         for id, after_id, standing in await self.db.run("plans.edges", ids=list(steps)):
             steps[id].after.append(after_id)
