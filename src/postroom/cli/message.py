@@ -104,7 +104,7 @@ def _format(mail: dict[str, Any]) -> str:
 @click.argument("text")
 @click.option("--reply-to", type=Id("message"), help="The id of the message to reply to.")
 @click.option("--urgent", "priority", flag_value="urgent", help="Deliver ahead of other queued messages.")
-@click.option("--wait", type=Duration(), default="0s", help="Wait this long for a reply; exit code 4 on timeout.")
+@click.option("--wait", type=Duration(), default="0s", help="Wait this long for a reply; exit code 4 without one.")
 def send(to: str, text: str, wait: float, **more: Any) -> None:
     """Send a message to an agent, or to channel:NAME. Use - as TEXT to read stdin."""
     from postroom.core.ids import new_id
@@ -119,7 +119,16 @@ def send(to: str, text: str, wait: float, **more: Any) -> None:
         why = f": {sent['warning']}" if sent["warning"] else ""
         output.answer(sent, f"{click.style(short(id), bold=True)} {output.clean(say_state(sent) + why)}")
         return
-    found = call_until(lambda left: call("GET", f"/v1/messages/{id}", until="answered", wait_s=left), wait, _is_over)
+    path = f"/v1/messages/{id}"
+    found = call_until(lambda left: call("GET", path, until="answered", or_asked=True, wait_s=left), wait, _is_over)
+    if question := found.get("question"):
+        if output.as_json():
+            click.echo(output.to_json(found))
+        else:
+            click.echo(f"Not the reply, but a question for you:\n{_format(question)}", err=True)
+        _mark_delivered([question])
+        hint = f"postroom send {question['sender']} TEXT --reply-to {short(question['id'])}"
+        raise TooSlow(f"{to} cannot answer until you have answered {question['sender']}", hint=hint)
     if not found["answers"]:
         raise TooSlow(f"{to} has not answered", hint=f"postroom message show {short(id)}")
     output.answer(found, "\n".join(map(_format, found["answers"])))
@@ -127,7 +136,9 @@ def send(to: str, text: str, wait: float, **more: Any) -> None:
 
 def _is_over(sent: Sent) -> bool:
     """Return whether there is an answer, or nobody who could give one."""
-    return bool(sent["answers"]) or all(delivery["state"] == "failed" for delivery in sent["deliveries"])
+    if sent["answers"] or sent.get("question"):
+        return True
+    return all(delivery["state"] == "failed" for delivery in sent["deliveries"])
 
 
 @click.command(cls=Command)
@@ -140,7 +151,7 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
 
     def read(since: str | None, wait_s: float) -> list[Any]:
         def ask(left: float) -> Any:
-            return call("GET", "/v1/inbox", agent=name, since=since, wait_s=left)
+            return call("GET", "/v1/inbox", agent=name, since=since, wait_s=left, peek=since is None)
 
         page = call_until(ask, wait_s, lambda page: bool(page["messages"]))
         if page.get("has_more") and not (everything or follow):
@@ -150,17 +161,42 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
     messages = read("" if everything else None, wait)
     while everything and messages and (later := read(messages[-1]["id"], 0)):
         messages += later
-    while follow:
+    if everything and follow:
         for mail in messages:
-            click.echo(output.to_json(mail, None) if output.as_json() else _format(mail))
+            _print(mail)
+        messages = []
+    while follow:
+        _print_each(messages, name, retry_s=math.inf)
         messages = read(None, math.inf)
     if wait and not messages:
         raise TooSlow("no message has come", hint="postroom inbox --all")
-    output.answer(messages, "\n".join(map(_format, messages)) or "Nothing new. Show old messages: postroom inbox --all")
+    if messages and not everything and not output.as_json():
+        _print_each(messages, name)
+    else:
+        text = "\n".join(map(_format, messages))
+        output.answer(messages, text or "Nothing new. Show old messages: postroom inbox --all")
+        if messages and not everything:
+            _mark_delivered(messages, name)
     if messages:
         newest = messages[-1]
         remember(newest["id"])
         output.next_steps(f"postroom send {output.clean(newest['sender'])} TEXT --reply-to {short(newest['id'])}")
+
+
+def _print(mail: dict[str, Any]) -> None:
+    click.echo(output.to_json(mail, None) if output.as_json() else _format(mail))
+
+
+def _print_each(messages: list[Any], agent: str | None, retry_s: float = 0) -> None:
+    """Print and mark one message at a time, so that the others stay queued if the reader leaves."""
+    for mail in messages:
+        _print(mail)
+        _mark_delivered([mail], agent, retry_s)
+
+
+def _mark_delivered(messages: list[Any], agent: str | None = None, retry_s: float = 0) -> None:
+    shown = {"ids": [mail["id"] for mail in messages], "agent": agent}
+    call_until(lambda _: call("POST", "/v1/inbox/delivered", shown), retry_s, lambda _: True)
 
 
 @click.command(cls=Command)

@@ -7,6 +7,7 @@ import subprocess
 import time
 from collections.abc import Callable, Iterator
 from contextlib import nullcontext
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -14,15 +15,17 @@ from unittest import mock
 
 import pytest
 
+from agents.delivery.mail import message
 from conftest import Post
 from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.agents.delivery import tmux
 from postroom.agents.delivery.adapter import Busy, Due, Gone
 from postroom.agents.delivery.programs import load_programs
+from postroom.agents.delivery.session import Sessions
 from postroom.agents.delivery.text import plain
 from postroom.agents.delivery.tmux import Tmux, locate
-from postroom.agents.identity.model import Agent
+from postroom.agents.identity.model import Agent, local_reach
 from postroom.client import Client
 from postroom.errors import Conflict, Invalid
 from processes import until
@@ -88,11 +91,6 @@ async def kill_program(terminal: Terminal) -> None:
 
 async def pkill(*arguments: str) -> None:
     await asyncio.to_thread(subprocess.run, ["pkill", *arguments], check=True)
-
-
-def message(body: str = "hello", id: str = "msg_1") -> Due:
-    fields: dict[str, Any] = dict.fromkeys(Due.__dataclass_fields__)
-    return Due(**fields | {"id": id, "body": body, "sender": "bob", "kind": "chat"})
 
 
 async def free(adapter: Tmux, agent: Agent, due: Due | None = None) -> None:
@@ -174,6 +172,37 @@ async def test_a_message_waits_while_somebody_types(
     around("capture-pane", after=type_a_key)
     with pytest.raises(Busy, match="types"):
         await adapter.check(agent, message())
+
+
+@also_simulated
+async def test_a_window_that_has_been_silent_is_not_watched_first(terminal, adapter, monkeypatch):
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    monkeypatch.setattr(tmux, "STILL_S", 3600)
+    monkeypatch.setattr(tmux, "time", mock.Mock(time=lambda: time.time() + 3602))
+    await asyncio.wait_for(adapter.check(agent, message()), PATIENCE_S)
+
+
+async def test_a_program_that_was_suspended_gets_nothing(terminal, adapter):
+    terminal.pane = terminal.open("bash --norc")
+    terminal.type(terminal.command, "Enter")
+    agent = await terminal.attach()
+    await free(adapter, agent)
+    look = await adapter.look_if_free(agent, None)
+    os.kill(int(look.process), signal.SIGSTOP)
+    await until(partial(terminal.has, "pane_current_command", "bash"))
+    with pytest.raises(Busy, match="is not in front"):
+        await adapter.deliver(agent, message())
+
+
+async def test_the_command_that_shows_an_agent_works_inside_tmux(terminal):
+    agent = replace(await terminal.attach(), adapter="tmux", endpoint_id="ep_1", reach=local_reach())
+    command = (await tmux.find_commands([agent]))["anna"]
+    terminal.pane = terminal.open("bash --norc")
+    terminal.open(f"env -u TMUX tmux -S {terminal.socket} attach -t {terminal.pane}")
+    await until(lambda: terminal.tmux("list-clients", "-F", "#{pane_id}") == terminal.pane)
+    terminal.type(command, "Enter")
+    await until(lambda: terminal.tmux("list-clients", "-F", "#{pane_id}") == "%0")
 
 
 async def test_a_shell_gets_nothing(terminal: Terminal, adapter: Tmux) -> None:
@@ -505,16 +534,27 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
         await bob.request("POST", "/v1/agents", {"place": f"tmux:{terminal.socket}:{pid}:{terminal.pane}"})
         await bob.create("builds", "x")
         [todo] = await bob.claim_next()
-    sent = await anna.request("POST", "/v1/messages", {"recipient": "bob", "body": "Hello"})
+    sent = await anna.request("POST", "/v1/messages", {"recipient": "bob", "body": "Hello", "ack_within_s": 600})
     await until(lambda: terminal.facts("sent"))
-    assert terminal.facts("sent")[0].endswith(f"acknowledge: postroom ack {sent['message']['id']}]\nHello")
+    assert terminal.facts("sent")[0].endswith(f"postroom ack {sent['message']['id']}]\nHello")
     terminal.tmux("kill-server")
-    post.app.state.agents.looked_at = 0  # it looks for closed panes by the real clock
     await post.let_pass(20)
     async with asyncio.timeout(PATIENCE_S):
         while (await anna.get(todo["id"]))["state"] == "claimed":
             await post.let_pass(0)
             await asyncio.sleep(0.02)
+
+
+@only_simulated
+async def test_the_end_of_a_short_turn_is_seen_before_the_regular_look(post, anna, terminal, monkeypatch):
+    monkeypatch.setattr(Sessions, "look_every_s", 3600)
+    await terminal.order(working=True)
+    await anna.request("POST", "/v1/agents", {"name": "bob", "place": f"tmux:{terminal.socket}:1:%0"})
+    async with asyncio.timeout(PATIENCE_S):
+        for status in ("is working", "is idle"):
+            while (await post.app.state.agents.get("bob")).status != status:
+                await asyncio.sleep(0.02)
+            await terminal.order(working=False)
 
 
 @only_simulated

@@ -1,15 +1,20 @@
 """Mail between agents, seen over HTTP."""
 
 import asyncio
+import errno
 from typing import Any
+from unittest import mock
 
 import pytest
 
-from cli.in_process import run_command
+from cli.in_process import refuse, run_command
 from commands import postroom
 from conftest import Post
 from engines import on_sqlite
+from patience import PATIENCE_S
+from postroom.agents.identity.model import ReplyWait
 from postroom.agents.messages.model import Inbox
+from postroom.agents.messages.service import find_deadlock
 from postroom.cli.output import short
 from postroom.client import Client
 from postroom.core.auth.model import Caller
@@ -311,3 +316,73 @@ async def test_mail_at_the_command_line(post: Post, bob: Client) -> None:
     assert "bob" in (await run_command(post, "message", "list", "--agent", "anna"))[1]
     assert (await run_command(post, "message", "cancel", id))[0] == 1
     assert "anna" in (await run_command(post, "agents"))[1]
+
+
+@pytest.mark.parametrize("command", ["ack msg_123456", "inbox --follow", "inbox --wait 1h"])
+def test_a_sandbox_is_not_taken_for_a_missing_daemon(tmp_path, command):
+    denial = PermissionError(errno.EPERM, "Operation not permitted")
+    with mock.patch("postroom.core.request._open_socket", side_effect=denial):
+        error = refuse(tmp_path, *command.split())
+    assert "Operation not permitted" in error
+    assert "MCP tools" in error
+    assert "postroom serve" not in error
+
+
+@pytest.mark.parametrize(
+    ("flags", "writes", "left"), [("", 0, "abc"), ("--json", 0, "abc"), ("", 2, "c"), ("--follow", 1, "bc")]
+)
+async def test_a_message_that_was_not_printed_stays_queued(post, anna, bob, flags, writes, left):
+    for body in "abc":
+        await send(anna, "bob", body)
+    with (
+        mock.patch("click.echo", side_effect=[*[None] * writes, OSError("full")]),
+        pytest.raises(OSError, match="full"),
+    ):
+        await run_command(post, "inbox", "bob", *flags.split())
+    assert await inbox(bob) == list(left)
+
+
+async def test_another_token_can_neither_peek_nor_mark(post, anna, bob):
+    await inbox(bob)
+    sent = await send(anna, "bob")
+    stranger = Caller("carl", "agent", token="carl")
+    with pytest.raises(Forbidden):
+        await post.app.state.messages.peek(stranger, agent="bob")
+    with pytest.raises(Forbidden):
+        await post.app.state.messages.confirm(stranger, [sent["message"]["id"]], "bob")
+    await post.app.state.messages.confirm(stranger, [sent["message"]["id"]])
+    assert await inbox(bob) == ["Hello"]
+
+
+@pytest.mark.parametrize(
+    ("pairs", "own", "question"),
+    [
+        ("ab ba", "ba", "ab"),
+        ("ab ba", "ab", None),
+        ("ab bc", "bc", None),
+        ("ab bc ca", "ca", "bc"),
+        ("ab ba ca", "ca", None),
+        ("ab", "ba", None),
+    ],
+)
+def test_only_the_wait_that_closes_a_circle_gives_way(pairs, own, question):
+    waits = [ReplyWait(pair[0], pair[1], pair, seq) for seq, pair in enumerate(pairs.split())]
+    assert find_deadlock(own, waits) == question
+
+
+async def test_of_two_who_wait_for_each_other_the_second_is_shown_the_question(post, anna, bob):
+    await send(anna, "bob", "Which port?", id="first")
+    waiting = asyncio.create_task(anna.request("GET", "/v1/messages/first?until=answered&or_asked=true&wait_s=50"))
+    async with asyncio.timeout(PATIENCE_S):
+        while "waits for a reply from bob" not in (await run_command(post, "agents"))[1]:
+            await asyncio.sleep(0.02)
+    code, output, errors = await run_command(post, "send", "anna", "Which host?", "--wait", "50", agent="bob")
+    assert code == 4
+    assert output == ""
+    assert "Which port?" in errors
+    assert "postroom send anna TEXT --reply-to" in errors
+    assert await inbox(bob) == []
+    await send(bob, "anna", "5432", reply_to="first")
+    assert (await waiting)["answers"][0]["body"] == "5432"
+    assert "waits for" not in (await run_command(post, "agents"))[1]
+    assert "Which host?" in await inbox(anna)

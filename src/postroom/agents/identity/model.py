@@ -1,5 +1,6 @@
 """The nouns of agents: who receives messages and claims todos, and where."""
 
+import json
 import os
 import re
 from dataclasses import dataclass, field
@@ -67,8 +68,17 @@ class Agent:
     """Why nothing is written now, in words."""
     has_tools: Annotated[bool | None, HIDDEN]
     """Whether its program has Postroom's MCP tools. None: that is not known."""
+    gita_directory: Annotated[str | None, HIDDEN]
+    """The folder whose name in gita it listens to. None: the attachment has named its repositories."""
+    parked_endpoint_id: Annotated[str | None, HIDDEN]
+    """The endpoint of a pane whose program has ended. It is the agent's again when a program starts there."""
     repository: str | None
     """The repository from which it was attached. All clones and worktrees of one have the same name."""
+
+    @property
+    def pane_pid(self) -> int:
+        """The first process of its tmux pane."""
+        return int(json.loads(self.address or "{}")["pane_pid"])
 
 
 class Origin(NamedTuple):
@@ -124,6 +134,15 @@ class AgentView(Agent):
         if self.status == "is idle":
             return "waiting"
         return "running" if self.todo or self.status == "is working" else "waiting"
+
+
+class ReplyWait(NamedTuple):
+    """An agent that is blocked until its message is answered."""
+
+    sender: str
+    recipient: str
+    message_id: str
+    seq: int
 
 
 class Attachment(Input):

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, local_reach
-from postroom.core.db import Database, Transaction
+from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, ReplyWait, local_reach
+from postroom.core.db import Database, Row, Transaction
 from postroom.core.ids import new_id
 
 
@@ -90,9 +90,20 @@ class AgentStore:
         await self.db.run("agents.remove_all_ids", name=name)
         return True
 
-    async def in_panes(self) -> list[tuple[str, str, str]]:
-        """Return agent, endpoint and address of all attachments to panes on this machine."""
-        return [(name, id, address) for name, id, address in await self.db.run("agents.in_panes", reach=local_reach())]
+    async def in_panes(self) -> list[Agent]:
+        """Return the agents that have a pane on this machine, also if their program there has ended."""
+        return [Agent(*row) for row in await self.db.run("agents.in_panes", reach=local_reach())]
+
+    async def end_program(self, name: str, endpoint_id: str | None) -> bool:
+        """Detach an agent that has no process left, and forget what its hooks have said."""
+        if not await self.db.run("agents.end_program", name=name, endpoint_id=endpoint_id):
+            return False
+        await self.db.run("agents.forget_session", name=name)
+        return True
+
+    async def resume(self, name: str) -> bool:
+        """Give an agent its parked endpoint back."""
+        return bool(await self.db.run("agents.resume", name=name))
 
     async def detach_revoked(self) -> list[str]:
         """End the attachments of agents whose token is no more, and return their names."""
@@ -108,9 +119,28 @@ class AgentStore:
         rows = [{"kind": kind, "topic": topic} for kind, topic in topics]
         await self.db.run("agents.subscribe", name=name, rows=rows)
 
+    async def set_gita_directory(self, name: str, directory: str | None) -> None:
+        """Let the agent follow gita's name for this folder, or for none."""
+        await self.db.run("agents.set_gita_directory", name=name, directory=directory)
+
+    async def gita_directories(self) -> list[Row]:
+        """Return name, folder and present repository of the attached agents that follow gita."""
+        return await self.db.run("agents.gita_directories", reach=local_reach())
+
+    async def rename_repositories(self, changes: Collection[tuple[str, str, str]]) -> None:
+        """Apply rows of name, folder and new repository, except to agents that were attached elsewhere meanwhile."""
+        for name, directory, repository in sorted(changes):
+            if await self.db.run("agents.lock_gita_directory", name=name, directory=directory):
+                await self.db.run("agents.leave_repositories", name=name)
+                await self.add_topics(name, [("repository", repository)])
+
     async def subscriptions(self) -> list[tuple[str, str, str]]:
         """Return agent, kind and topic of all subscriptions."""
         return [(agent, kind, topic) for agent, kind, topic in await self.db.run("agents.subscriptions")]
+
+    async def reply_waits(self) -> list[ReplyWait]:
+        """Return who waits for whose reply now."""
+        return [ReplyWait(*row) for row in await self.db.run("agents.reply_waits")]
 
     async def saw(self, seen: Mapping[str, bool]) -> None:
         """Note that agents were seen, and whether they worked."""
