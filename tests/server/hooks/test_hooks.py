@@ -107,6 +107,19 @@ async def test_at_the_end_of_a_turn_unfinished_work_is_asked_about_once(session:
         assert await session.hook("Stop") == ""
 
 
+async def test_new_work_comes_at_the_end_of_a_turn_and_a_cancellation_at_the_next_hook(post, session, anna):
+    await session.hook("SessionStart")
+    async with post.agent("shop") as shop:
+        await shop.request("POST", "/v1/agents", {"place": "inbox", "queues": ["inbox"]})
+        todo = await anna.create("inbox", "Build the release")
+        await post.let_pass(0)
+        assert await session.hook("PostToolUse") == ""
+        assert todo.id in await session.hook("Stop")
+        await shop.claim(todo)
+    await anna.cancel(todo)
+    assert f"Stop working on the todo {todo.id}: cancelled by anna" in await session.hook("PostToolUse")
+
+
 async def test_messages_keep_an_agent_at_work_three_times(session: Session, anna: Client) -> None:
     await session.hook("SessionStart")
     for turn in range(4):

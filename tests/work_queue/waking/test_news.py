@@ -57,6 +57,17 @@ async def test_news_outlasts_a_day_without_a_daemon(team, monkeypatch):
     assert "is done by ann" in notice
 
 
+async def test_a_holder_whose_turn_ended_without_a_daemon_is_asked_to_go_on(team, person):
+    ann = await team.start("ann")
+    todo = await ann.claim(await person.create("inbox", "X"))
+    await team.show("ann", "is working")
+    team.post.app.state.notices.news = News(team.post.app.state.database)
+    assert await team.mail(ann, after_s=1) == []
+    await team.show("ann", "is idle")
+    [notice] = await team.mail(ann)
+    assert f"you still hold the todo {todo.id}" in notice
+
+
 async def idle_holder(team, person):
     await person.update_queue("inbox", lease_s=300)
     lead = await team.start("lead")

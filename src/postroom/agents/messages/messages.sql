@@ -129,6 +129,7 @@ returning inbox_seq - :places;
 select message_id from deliveries
 where agent = :agent and due_at < 253370764800000 and state = 'pending' and (expires_at is null or expires_at > {now})
   and (endpoint_id is null or endpoint_id = (select endpoint_id from agents where name = :agent))
+  and (cast(:skip_client as text) is null or (select client_id from messages where id = message_id) <> :skip_client)
 order by priority, seq
 limit :limit;
 

@@ -121,13 +121,20 @@ class Messages:
         await self.store.await_reply(id, None)
 
     async def read_inbox(
-        self, caller: Caller, agent: str | None = None, since: str | None = None, limit: int = 50, wait_s: float = 0
+        self,
+        caller: Caller,
+        agent: str | None = None,
+        since: str | None = None,
+        limit: int = 50,
+        wait_s: float = 0,
+        *,
+        skip_client: str | None = None,
     ) -> Inbox:
         """Return what waits for an agent, and wait for the first message. From then on it is delivered.
 
         If the caller leaves before it has the answer, everything waits on. With `since`, return what has arrived after
         that message instead, and change nothing. Since "" that is everything. A run with a mail hook only peeks, since
-        the reader may be a subagent.
+        the reader may be a subagent. Messages with `skip_client` as their `client_id` stay queued.
         """
         name = await self._inbox(caller, agent, reads_only=since is not None)
         if since is None and caller.run and caller.run.has_mail_hook:
@@ -140,7 +147,7 @@ class Messages:
                 arrived = await self.store.arrived(name, since, limit + 1)
                 has_more = len(arrived) > limit
                 return arrived[:limit]
-            ids = await self.store.waiting(name, limit + 1)
+            ids = await self.store.waiting(name, limit + 1, skip_client)
             has_more = len(ids) > limit
             return await self.db.transaction(lambda tx: MessageStore(tx).fetch(name, ids[:limit])) if ids else []
 

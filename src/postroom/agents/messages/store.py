@@ -133,9 +133,9 @@ class MessageStore:
         rows = await self.db.run("messages.conversation", name=name, peer=peer, cursor=cursor, limit=limit)
         return [Message(*row) for row in rows]
 
-    async def waiting(self, agent: str, limit: int) -> list[str]:
+    async def waiting(self, agent: str, limit: int, skip_client: str | None = None) -> list[str]:
         """Return the ids of what waits for an agent: the most urgent first, then the oldest."""
-        return _first(await self.db.run("messages.waiting", agent=agent, limit=limit))
+        return _first(await self.db.run("messages.waiting", agent=agent, limit=limit, skip_client=skip_client))
 
     async def fetch(self, agent: str, ids: Collection[str]) -> list[Message]:
         """Deliver what waits to the agent itself, unless somebody else has done so meanwhile."""

@@ -25,9 +25,11 @@ WORDING = {
     "dead": TODO + " has failed for good: {note}\n{title}",
     "cancelled": "Stop working on the todo {id}: {note}",
     "taken_back": "Stop working on the todo {id}: {note}",
-    "abandoned": TODO + " has lost its worker {agent}: {note}. Do not create it again.\n{title}",
+    "abandoned": TODO
+    + " has lost its worker {agent} ({note}). It stays in the queue while it has attempts left.\n{title}",
     "prompted": TODO + " is held up: {agent} has been waiting for minutes at a prompt for its user.\n{title}",
     "steps_ended": "You still hold the todo {id}, and none of the todos that you created for it is under way.",
+    "outage": "Postroom was restarted, and you still hold the todo {id}. If a call failed meanwhile, repeat it.",
     "undelivered": "Your message {id} to {agent} has failed for good: {note}",
 }
 
@@ -51,11 +53,13 @@ class News:
 
     def __init__(self, db: Database) -> None:
         self._db = db
+        self._started_at: int | None = None
         self._read_at: int | None = None
 
     async def send(self) -> None:
         """Send all news. It is safe to run on several daemons at once."""
         [(now, swept_at)] = await self._db.run("notices.clock")
+        self._started_at = self._started_at or now
         if self._read_at and swept_at and abs(now - swept_at) < SWEEP_EVERY_MS:
             await self._send_since(min(self._read_at, now) - OVERLAP_MS)
         else:
@@ -70,7 +74,8 @@ class News:
 
     async def _send_since(self, since: int) -> None:
         await self._db.run("notices.withdraw_given")
-        await self._send_all(await self._db.run("notices.news", since=since, prompt_ms=PROMPT_MS))
+        rows = await self._db.run("notices.news", since=since, prompt_ms=PROMPT_MS, started_at=self._started_at)
+        await self._send_all(rows)
 
     async def _send_all(self, rows: list[Row]) -> None:
         for item in map(Item._make, rows):

@@ -74,6 +74,12 @@ select * from (
       where seq > (select max(seq) from messages) - 1000 and recipient = owner and created_at >= ended_at and kind = 'status.update'
     ) end
     union all
+    -- The first look after this daemon's start has found that the turn is over.
+    select 'outage', owner, lease_id, id, queue, title, owner, null from agents
+    join todos on id = {holders.last_claim}
+    where case when status = 'is idle' and claimed_at < :started_at and status_since - :started_at between 0 and 30000
+          then {holders.awaits} is null end
+    union all
     -- Postroom is no reader, so a notice that fails causes no other.
     select 'undelivered', created_by, agent, id, null, null, agent, coalesce(last_error, reason) from deliveries
     join messages on id = message_id

@@ -16,6 +16,7 @@ from postroom.core.ids import new_id
 from postroom.errors import PostroomError
 from postroom.queue.todos.notices import Notices
 from postroom.queue.todos.service import Todos
+from postroom.queue.waking import model as waking
 from postroom.server.hooks.model import Event, Said, Session
 
 MOST, LONGEST = 5, 1500
@@ -79,7 +80,8 @@ class Hooks:
                 lines = [f"On Postroom you are {caller.name}."]
             elif with_mail and (event != "Stop" or session.turns < MOST_TURNS):
                 await self.notices.news.send_lost_todos()
-                found = (await self.messages.read_inbox(caller, limit=MOST)).messages
+                skipped = None if event == "Stop" else waking.CLIENT_ID  # new work waits for the end of the turn
+                found = (await self.messages.read_inbox(caller, limit=MOST, skip_client=skipped)).messages
                 session.brought = [message.id for message in found]
                 lines = [plain(message, LONGEST) for message in found]
             known = session.mentioned
