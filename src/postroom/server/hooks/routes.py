@@ -13,13 +13,18 @@ from postroom.core.auth.model import Caller
 from postroom.core.caller import ASKS_PERMISSION, SESSIONS, identify
 from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
-from postroom.core.process import find_process
+from postroom.core.process import find_process, is_alive
 from postroom.errors import Invalid
 from postroom.queue.reservations.service import Reservations
 from postroom.server.hooks.edits import check_edit
 from postroom.server.hooks.model import Client, Event, Mail, MailRequest, Said
 from postroom.server.hooks.run_mail import RunMail
 from postroom.server.hooks.service import Hooks
+
+TERMINAL_CLOSED = (
+    "[postroom] Your terminal has closed, so your todo went back to its queue for another agent. "
+    "Change nothing more, and end your turn."
+)
 
 router = APIRouter(prefix="/v1/hooks", route_class=StrictRoute, tags=["agents"])
 
@@ -47,6 +52,14 @@ async def hook(
         return await _before_edit(request, caller, said, own)
     if len(hooks.origins) > 1000:  # of sessions that have ended
         hooks.origins.clear()
+        hooks.holders.clear()
+    if client == "codex" and said.session in hooks.origins and is_alive(hooks.origins[said.session].ids[0]) is False:
+        # Codex's shared server goes on with the turn of a terminal that has died. Only a new terminal begins one.
+        if event == "PreToolUse" and said.session in hooks.holders:
+            return _deny(TERMINAL_CLOSED)
+        if event not in ("SessionStart", "UserPromptSubmit"):
+            return Response()
+        del hooks.origins[said.session]
     if event == "SessionStart" or said.session not in hooks.origins:
         [session] = [variable for variable, prefix in SESSIONS.items() if prefix == f"{client}:"]
         environment[session] = said.session  # so the ids are those that the session's commands and MCP server send
@@ -62,6 +75,10 @@ async def hook(
     inboxes = {"claude": environment.get("CLAUDE_CODE_MESSAGING_SOCKET")}
     if client == "codex":
         inboxes["codex"] = await _find_codex_inbox(hooks, caller, origin)
+        if await hooks.todos.held(caller):
+            hooks.holders.add(said.session)
+        else:
+            hooks.holders.discard(said.session)
     if event == "SessionStart" and environment.get(ASKS_PERMISSION):
         said.permission_mode = said.permission_mode or "default"
     is_here = request.client is None and not caller.run  # else a token could have the daemon write to any socket
@@ -109,7 +126,9 @@ async def _before_edit(request: Request, caller: Caller, said: Said, own: set[st
     warning = await check_edit(
         services_of(request).find(Reservations), caller, said, own=own, has_left=request.is_disconnected
     )
-    if not warning:
-        return Response()
-    decision = {"hookEventName": "PreToolUse", "permissionDecision": "deny", "permissionDecisionReason": warning}
+    return _deny(warning) if warning else Response()
+
+
+def _deny(reason: str) -> dict[str, Any]:
+    decision = {"hookEventName": "PreToolUse", "permissionDecision": "deny", "permissionDecisionReason": reason}
     return {"hookSpecificOutput": decision}

@@ -44,6 +44,8 @@ class Hooks:
         self.missed_stops = missed_stops
         self.origins: dict[str, Origin] = {}
         """Where each session runs. To look that up can take longer than all the rest."""
+        self.holders: set[str] = set()
+        """The sessions of Codex that held a todo at their last hook."""
         self.answering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
         """Tools that run side by side have their hooks side by side too."""
 
