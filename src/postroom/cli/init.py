@@ -5,7 +5,7 @@ from typing import Any
 
 import click
 
-from postroom.cli import init_remove, init_team, output, rehearse, service, service_environment
+from postroom.cli import background, init_remove, init_team, output, rehearse, service, service_environment
 from postroom.cli.command import WrongUsage
 from postroom.cli.serve import load_settings
 from postroom.cli.terminal import Terminal
@@ -197,6 +197,11 @@ def _ensure_daemon(
     """Return whether a daemon runs with the new settings, and the words for that."""
     if not _is_running():
         return _start(settings, terminal, env, no_service=no_service)
+    if background.find():  # it has none of this shell's keys, and does not come back after a reboot
+        is_service, words = _start(settings, terminal, env, no_service=no_service)
+        if is_service or not background.find():
+            return is_service, words
+        terminal.warn("the daemon has no API keys. If your agent needs one: postroom serve --stop; postroom serve")
     if not needs_restart:
         return True, "running"
     if not no_service and service.restart():
