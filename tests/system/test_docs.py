@@ -17,6 +17,8 @@ from requirements import require
 
 ROOT = Path(__file__).parents[2]
 PAGES = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*/*.md"))) if "```console" in page.read_text()]
+SELF_CONTAINED = ("README.md", "agents.md")
+"""The pages that begin on a new machine. The others may assume a daemon."""
 
 
 class Desk:
@@ -95,7 +97,7 @@ def test_a_page_shows_what_happens(
         desk.environment |= {"PGHOST": server.partition("host=")[2], "PGUSER": "postgres"}
         desk.environment["PATH"] = f"{desk.programs}:{find_programs()}:{os.environ['PATH']}"
     try:
-        if "$ postroom serve" not in text:
+        if page.name not in SELF_CONTAINED and "$ postroom serve" not in text:
             desk.type("postroom serve", "Postroom listens")
         for file, block in re.findall(r"^```\w+ ?(\S*)\n(.*?)^```$", text, re.MULTILINE | re.DOTALL):
             if file:
@@ -108,6 +110,8 @@ def test_a_page_shows_what_happens(
                 desk.type(command, expected)
     finally:
         desk.tmux("kill-server")
+        if page.name in SELF_CONTAINED:
+            subprocess.run(["postroom", "serve", "--stop"], env=desk.environment, timeout=PATIENCE_S, check=True)
 
 
 def prose(page):
