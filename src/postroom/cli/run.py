@@ -15,6 +15,7 @@ from postroom.cli.command import QUEUE
 from postroom.core import caller
 from postroom.core.address import SOCKET, data_folder, find_daemon
 from postroom.core.request import call
+from postroom.core.tool_loading import ToolLoading
 from postroom.errors import Invalid, NotFound, PostroomError, Unavailable
 
 CONSENT_FILE = "run-consent"
@@ -79,6 +80,8 @@ def run(name: str | None, queues: Sequence[str], channels: Sequence[str], yes: b
     caller.become_agent(program)
     agent = _attach(queues or ["inbox"], channels, connection)
     os.environ["POSTROOM_AGENT"] = agent["name"]
+    if connection is Connection.PLUGIN and _uses_local_daemon():
+        ToolLoading(data_folder()).begin(agent["name"])
 
     in_pane = agent["adapter"] == "tmux"
     bypasses = program == "claude" and launch_options.may_bypass_permissions(command, setup.PROGRAMS[program].home)

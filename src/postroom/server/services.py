@@ -28,6 +28,7 @@ from postroom.core.db import Database
 from postroom.core.http.limits import Admission
 from postroom.core.machine import machine_id
 from postroom.core.settings import Settings
+from postroom.core.tool_loading import ToolLoading
 from postroom.errors import Unavailable
 from postroom.issues.destinations import fetching
 from postroom.issues.ledger.service import Board
@@ -130,7 +131,7 @@ class Services(CoreServices):
         self.board = Board(self.todos, waits)
 
         receivers = Receivers(settings.webhook, self.agents, database)
-        panes = Sessions(database, tmux.Tmux(programs), missed_stops)
+        panes = Sessions(database, tmux.Tmux(programs), missed_stops, ToolLoading(settings.data))
         adapters: dict[str, Adapter] = {"tmux": panes, "session": panes, "webhook": receivers}
         if settings.opencode:
             adapters["opencode"] = Opencode(settings.opencode)

@@ -19,6 +19,7 @@ from postroom.agents.delivery.tmux import NoInput, Tmux
 from postroom.agents.identity.model import Agent
 from postroom.core.db import Database
 from postroom.core.process import PROC, find_process, inspection_errors
+from postroom.core.tool_loading import ToolLoading
 
 PROOF_S = 15.0
 """How long the proof may take. A Codex that does not share the server of the others looks every 10 s."""
@@ -30,10 +31,11 @@ class Sessions:
     delays = Tmux.delays
     look_every_s = Tmux.look_every_s
 
-    def __init__(self, db: Database, panes: Tmux, missed_stops: MissedStops) -> None:
+    def __init__(self, db: Database, panes: Tmux, missed_stops: MissedStops, tool_loading: ToolLoading) -> None:
         self.db = db
         self.panes = panes
         self.missed_stops = missed_stops
+        self.tool_loading = tool_loading
 
     async def check(self, agent: Agent, message: Due | None) -> None:
         """Return if the agent waits at its prompt. What is typed there hinders only a message for the pane."""
@@ -43,6 +45,8 @@ class Sessions:
         elif agent.adapter == "tmux":
             with suppress(NoInput):
                 await self.panes.look_if_free(agent, message)
+        if message and self.tool_loading.should_wait(agent.name):
+            raise Busy("is loading its tools", working=False)
 
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Write the message, and return when the session's hook has acknowledged it."""
