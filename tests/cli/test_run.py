@@ -8,7 +8,7 @@ import socket
 import subprocess
 import sys
 from pathlib import Path
-from unittest.mock import Mock
+from unittest.mock import MagicMock, Mock
 
 import psutil
 import pytest
@@ -16,7 +16,7 @@ import pytest
 from cli.in_process import Keyboard, environment, invoke
 from engines import on_sqlite
 from patience import PATIENCE_S
-from postroom.cli import background, launch_options, run, service, service_environment
+from postroom.cli import background, init, launch_options, run, service, service_environment
 from postroom.core import caller
 from postroom.core.process import read_process
 from postroom.core.settings_loader import load
@@ -150,6 +150,22 @@ def test_options_are_added_where_they_change_nothing_else(expected, monkeypatch)
     given = [word for word in shlex.split(expected) if not word.startswith("+")]
     command = launch_options.approve_tools(launch_options.avoid_shared_server(given), has_plugin=True)
     assert command == shlex.split(expected.replace("+", ""))
+
+
+@pytest.mark.parametrize("no_service", [False, True])
+def test_init_replaces_the_daemon_in_the_background_with_the_service(variables, outside, monkeypatch, no_service):
+    monkeypatch.setattr(service, "_run", outside.manager)
+    monkeypatch.setattr(service, "call", outside.call)
+    monkeypatch.setattr(init, "call", outside.call)
+    terminal = MagicMock(yes=True)
+    with environment(variables), subprocess.Popen(["cat"], stdin=subprocess.PIPE) as daemon:
+        settings = load({})
+        settings.data.mkdir()
+        (settings.data / background.PROCESS_FILE).write_text(read_process(daemon.pid).id)
+        is_running, _ = init._ensure_daemon(settings, terminal, (), no_service=no_service, needs_restart=False)
+        assert is_running
+        assert (daemon.poll() is None) == no_service
+        assert terminal.warn.called == no_service
 
 
 def test_an_older_codex_gets_no_option_that_it_lacks(monkeypatch):
