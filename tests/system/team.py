@@ -15,7 +15,8 @@ from standins.agents import Home
 from standins.model import Model
 
 SHELLS = {"claude": ("Bash", "command"), "codex": ("exec_command", "cmd"), "opencode": ("bash", "command")}
-NOTICE = re.compile(r"The todo (td_\S+) in the queue \S+ is (?:for you|waiting)")
+NOTICE = re.compile(r"(msg_\S+): \S+\s+The todo (td_\S+) in the queue \S+ is (?:for you|waiting)")
+"""The ids of the message and the todo. Claude Code shows its model twice what a hook brings at a turn's end."""
 
 
 class Member(Model):
@@ -44,7 +45,7 @@ class Member(Model):
         if self.last_call and self.last_call[0] == "claim":
             self.todo, _ = json.JSONDecoder().raw_decode(news[news.index("{") :])
             self.steps = self.work(self.todo)
-        self.steps += [("claim", {"id": id}) for id in NOTICE.findall(news)]
+        self.steps += [("claim", {"id": id}) for id in dict(NOTICE.findall(news)).values()]
         if not self.steps:
             return "I will wait."
         tool, arguments = self.steps.pop(0)

@@ -91,5 +91,5 @@ async def test_a_team_finishes_a_plan_despite_a_question_a_failure_and_two_kills
     files = desk.home.run("git clone -q . ../fresh && ls ../fresh/steps").split()
     assert files == sorted(step["ref"] for step in PLAN)
     print("Model requests:", [len(member.heard) for member in (lead, ann, bob)])
-    wakes = NOTICE.findall(str(lead.heard + ann.heard + bob.heard))
+    wakes = dict(NOTICE.findall(" ".join(lead.heard + ann.heard + bob.heard)))
     assert len(wakes) == len(PLAN) + 3, "one for each step, and for the answer, the retry and the restart"

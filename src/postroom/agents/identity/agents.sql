@@ -9,7 +9,7 @@ where name = :name;
 select agents.*, coalesce(seen_at > {now} - :alive_ms and (adapter is null or endpoint_id is not null), false),
        todos.id, case when status = 'is idle' and todos.id is not null then {holders.awaits} end
 from agents
-left join todos on todos.id = {holders.last_claim}
+left join todos on {holders.is_last_claim}
 where endpoint_id is not null or (token is not null and name <> 'admin')
   or name in (select owner from todos where state = 'claimed')
 order by name;

@@ -1,8 +1,10 @@
 -- What the holder of a todo waits for. In these fragments, `todos` is the claimed todo.
 
--- fragment: last_claim
--- The id of the todo that `agents` works on.
-(select id from todos as held where held.state = 'claimed' and held.owner = agents.name order by claimed_at desc, id desc limit 1);
+-- fragment: is_last_claim
+-- Joins `agents` with the todo that it works on. The state keeps PostgreSQL from reading all todos for a hash join.
+todos.state = 'claimed' and todos.id = (
+  select id from todos as held where held.state = 'claimed' and held.owner = agents.name order by claimed_at desc, id desc limit 1
+);
 
 -- fragment: steps
 -- The todos that the holder has created since its claim. Those of agent programs always have a repository.

@@ -1,4 +1,4 @@
-"""Runs the two senders of Postroom's own messages, the waker and the news, after changes and once a second."""
+"""Runs the two senders of Postroom's own messages, the waker and the news."""
 
 import asyncio
 import logging
@@ -34,7 +34,7 @@ class Notices:
                 changed.clear()
                 started_at = time.monotonic()
                 try:
-                    await self.tick()
+                    await self.waker.reconcile()
                 except Exception as error:
                     logger.info("notices wait for the next tick: %s", error)
                 await asyncio.sleep(min(PAUSE_FACTOR * (time.monotonic() - started_at), MAX_PAUSE_S))

@@ -9,8 +9,12 @@ select kind, recipient, key, id, queue, title, agent, note,
 from (select *, substr(kind || ':' || id || ':' || recipient || ':' || occurrence, 1, 256) as key from news) as keyed
 where (select 1 from messages where client_id = 'todos' and idempotency_key = key) is null;
 
+-- fragment: is_recent
+-- For a range whose ends it cannot see, PostgreSQL takes the index even without statistics, and plans only once.
+between (select cast(:since as bigint)) and (select 253370764800000);
+
 -- fragment: changed
-todos where (assignee is not null or reason is not null) and updated_at > :since and queue <> '_outbox';
+todos where (assignee is not null or reason is not null) and updated_at {notices.is_recent} and queue <> '_outbox';
 
 -- fragment: readers
 -- The agents that read mail. That of a worker or a script would only pile up.
@@ -28,7 +32,7 @@ from {notices.changed} and coalesce(reason, '') = 'cancelled' and dismissed_at i
 union all
 select 'taken_back', attempts.owner, attempts.lease_id, id, queue, title, attempts.owner, attempts.note from attempts
 join todos on id = todo_id
-where ended_at > :since and cause = 'taken_back' and attempts.owner in {notices.readers};
+where ended_at {notices.is_recent} and cause = 'taken_back' and attempts.owner in {notices.readers};
 
 -- name: lost_todos
 select * from (
@@ -54,11 +58,11 @@ select * from (
     union all
     select 'abandoned', created_by, attempts.lease_id, id, queue, title, attempts.owner, attempts.note from attempts
     join todos on id = todo_id
-    where ended_at > :since and (cause = 'exit' or (outcome = 'expired' and attempts.owner in {notices.readers}))
+    where ended_at {notices.is_recent} and (cause = 'exit' or (outcome = 'expired' and attempts.owner in {notices.readers}))
       and state <> 'done' and attempts.owner <> created_by and created_by in {notices.readers}
     union all
     select 'prompted', created_by, cast(status_since as text), id, queue, title, owner, null from agents
-    join todos on id = {holders.last_claim}
+    join todos on {holders.is_last_claim}
     where endpoint_id is not null and substr(status, 1, 5) = 'asks:' and status_since < {now} - :prompt_ms
       and owner <> created_by and created_by in {notices.readers}
     union all
@@ -66,7 +70,7 @@ select * from (
     select 'steps_ended', owner, cast(ended_at as text), id, queue, title, owner, null from (
       select id, queue, title, owner, (select max(step.updated_at) from {holders.steps} and step.blocked is null) as ended_at
       from agents
-      join todos on id = {holders.last_claim}
+      join todos on {holders.is_last_claim}
       where endpoint_id is not null and coalesce(status, 'is idle') = 'is idle' and not {holders.awaits_steps}
     ) as holders
     where case when ended_at < {now} - 2000 then not exists (
@@ -76,14 +80,14 @@ select * from (
     union all
     -- The first look after this daemon's start has found that the turn is over.
     select 'outage', owner, lease_id, id, queue, title, owner, null from agents
-    join todos on id = {holders.last_claim}
+    join todos on {holders.is_last_claim}
     where case when status = 'is idle' and claimed_at < :started_at and status_since - :started_at between 0 and 30000
           then {holders.awaits} is null end
     union all
     -- Postroom is no reader, so a notice that fails causes no other.
     select 'undelivered', created_by, agent, id, null, null, agent, coalesce(last_error, reason) from deliveries
     join messages on id = message_id
-    where state = 'failed' and updated_at > :since and reason <> 'cancelled' and created_by in {notices.readers}
+    where state = 'failed' and updated_at {notices.is_recent} and reason <> 'cancelled' and created_by in {notices.readers}
   )
   {notices.unsent}
 ) as unsent;

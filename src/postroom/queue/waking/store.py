@@ -24,15 +24,18 @@ class WakeStore:
     async def load(self) -> Snapshot:
         wakes = [Wake(*row) for row in await self._db.run("wakes.current")]
         snapshot = Snapshot(now=0, agents={}, wakes=wakes, room={})
-        for *columns, allowed_queues, now in await self._db.run("wakes.agents"):
+        unproductive = []
+        for *columns, allowed_queues, is_unproductive, now in await self._db.run("wakes.agents"):
             agent = Listener(*columns)
             agent.allowed_queues = json.loads(allowed_queues or "null")
             snapshot.agents[agent.name] = agent
             snapshot.now = now
+            if is_unproductive:
+                unproductive.append(agent.launch)
         if not snapshot.agents:
             return snapshot
 
-        await self._credit_work(snapshot.now)
+        await self._credit_work(unproductive, snapshot.now)
         available = [agent.name for agent in snapshot.agents.values() if agent.is_available]
         if available:
             snapshot.room = dict(await self._db.run("wakes.room"))
@@ -51,9 +54,8 @@ class WakeStore:
                 snapshot.todos[id].misses[name] = Misses(count, last_at)
         return snapshot
 
-    async def _credit_work(self, now: int) -> None:
+    async def _credit_work(self, launches: list[str], now: int) -> None:
         since = min(self._credited_at or now - FIRST_LOOKBACK_MS, now) - OVERLAP_MS
-        launches = [id for (id,) in await self._db.run("wakes.unproductive")]
         if launches:
             await self._db.run("wakes.credit_work", since=since, launches=launches)
         self._credited_at = now

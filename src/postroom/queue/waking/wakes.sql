@@ -6,10 +6,11 @@
 
 -- name: agents
 select agents.name, {wakes.launch}, agents.repository, has_tools, coalesce(attached_at, 0),
-       coalesce(status, 'is idle') = 'is idle', todos.id is not null, {holders.awaits_steps}, tokens.queues, {now}
+       coalesce(status, 'is idle') = 'is idle', todos.id is not null, {holders.awaits_steps}, tokens.queues,
+       (select true from wakes where launch = {wakes.launch} and is_unproductive limit 1), {now}
 from agents
 left join tokens on tokens.name = agents.token
-left join todos on todos.id = {holders.last_claim}
+left join todos on {holders.is_last_claim}
 where endpoint_id is not null;
 
 -- name: subscriptions
@@ -103,20 +104,16 @@ having count(distinct todo_id) > 2;
 update wakes set is_unproductive = false
 from (
   select owner, max(at) as at from (
-    select owner, completed_at as at from todos where state = 'done' and completed_at > :since
+    select owner, completed_at as at from todos where state = 'done' and completed_at {notices.is_recent}
     union all
-    select owner, updated_at from todos where (assignee is not null or reason is not null) and updated_at > :since
+    select owner, updated_at from todos where (assignee is not null or reason is not null) and updated_at {notices.is_recent}
       and coalesce(reason, '') = 'cancelled'
     union all
-    select owner, ended_at from attempts where ended_at > :since and not {wakes.was_given_up}
+    select owner, ended_at from attempts where ended_at {notices.is_recent} and not {wakes.was_given_up}
   ) as endings
   group by owner
 ) as work
 where is_unproductive and launch {in launches} and agent = work.owner and sent_at < work.at;
-
--- name: unproductive
-select {wakes.launch} from agents
-where exists (select 1 from wakes where launch = {wakes.launch} and is_unproductive);
 
 -- name: forgive
 update wakes set is_unproductive = false, state = 'closed'

@@ -14,28 +14,32 @@ from (
 ) as takers
 left join agents on agents.name = takers.name
 left join tokens on tokens.name = agents.token
-left join todos on todos.id = {holders.last_claim}
+left join todos on {holders.is_last_claim}
 order by takers.name;
 
 -- name: agents
 -- Who, what, why, since when, and a command that helps.
 select name, name || ' has gone, and work waits for it', title, seen_at,
        'postroom run --name ' || name || ' -- ' || coalesce(program, 'claude')
-from agents
-join todos on id = (select id from todos where assignee = name and {todos.claimable} order by queue, priority desc, id limit 1)
-where endpoint_id is null and adapter <> 'webhook'
+from (
+  select *, (select title from todos where assignee = name and {todos.claimable} order by assignee, queue limit 1) as title
+  from agents
+  where endpoint_id is null and adapter <> 'webhook'
+) as gone
+where title is not null
 union all
 select name, name || ' was told of a todo, and has not taken it', min(title), min(sent_at), 'postroom trace ' || min(id)
 from agents
 join wakes on launch = {wakes.launch} and is_unproductive and wakes.state in ('ignored', 'closed')
 join (select id, title, queue, {todos.claimable} as is_claimable from todos) as told on id = todo_id
-where is_claimable and sent_at < {now} - :idle_ms and {holders.last_claim} is null
+where is_claimable and sent_at < {now} - :idle_ms
+  and not exists (select 1 from todos where todos.state = 'claimed' and owner = name)
   and exists (select 1 from queues where queues.name = told.queue and {todos.has_room})
 group by name
 union all
 select name, name || ' is idle, and has not finished its todo', title, status_since, 'postroom send ' || name || ' "Go on."'
 from agents
-join todos on id = {holders.last_claim}
+join todos on {holders.is_last_claim}
 where endpoint_id is not null and status = 'is idle' and status_since < {now} - :idle_ms and claimed_at < {now} - :idle_ms
   and {holders.awaits} is null
 order by 1;
