@@ -231,7 +231,7 @@ async def test_no_message_answers_what_an_agent_asks_its_user(house: House, prog
         await house.send("Touch it.")
         await until(lambda: house.model.asked)
         path = await house.send("Go on.")
-        await house.ask("/v1/agents", lambda agents: "asks: " in str(agents))
+        await house.ask("/v1/agents", lambda agents: "? `touch done`" in str(agents))
         await asyncio.sleep(2)  # the dispatcher looks again each second
         assert not (house.home.shop / "done").exists()
         tmux("send-keys", yes)

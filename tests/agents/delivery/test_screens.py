@@ -58,7 +58,36 @@ FREE, WORKS, NOT_READY = "free", "works", "not ready"
         ("opencode", OPENCODE % f"{' ' * 40}Context 2 tokens", FREE),
         ("opencode", OPENCODE % "second draft", "typed: second draft"),
         ("opencode", OPENCODE % "" + "   ⬝⬝⬝⬝  esc interrupt     ctrl+p commands", WORKS),
-        ("opencode", "  ┃  △ Permission required\n  ┃  $ ls\n  ┃  Allow once   Reject", "asks: △ Permission required"),
+        (
+            "opencode",
+            "  ┃  △ Permission required\n  ┃  $ ls\n  ┃  Allow once   Reject",
+            "asks: △ Permission required `ls`",
+        ),
+        (
+            "Claude Code",
+            f"{RULE}\n Bash command\n Tidy\n\n╌╌╌\n rm -r\n build\n╌╌╌\n\n Do you want to proceed?\n ❯ 1. Yes",
+            "asks: Do you want to proceed? `rm -r build`",
+        ),
+        (
+            "Claude Code",
+            f"{RULE}\n Tool use\n wiki — Search\n╌╌╌\n\n Do you want to proceed?\n ❯ 1. Yes",
+            "asks: Do you want to proceed? `wiki — Search`",
+        ),
+        (
+            "Codex",
+            "  Would you like to run the following command?\n\n  Reason: May I?\n\n  $ rm -r build\n\n› 1. Yes",
+            "asks: Would you like to run the following command? `rm -r build`",
+        ),
+        (
+            "Qwen Code",
+            f"  ? Shell\n\n   rm {'x' * 300}\n\n   Allow execution of: 'rm'?\n\n   › 1. Yes",
+            f"asks: Allow execution of: 'rm'? `rm {'x' * 197}…`",
+        ),
+        (
+            "Copilot CLI",
+            "│ ╭────╮ │\n│ │ ls │ │\n│ ╰────╯ │\n│ Do you want to run it? │\n│ ❯ 1. Yes │",
+            "asks: Do you want to run it? `ls`",
+        ),
     ],
 )
 def test_what_a_screen_tells(tmp_path: Path, program: str, screen: str, expected: str) -> None:

@@ -14,6 +14,8 @@ Pattern = re.Pattern[str]
 LAST_ROWS = 24
 """Further up there is only what the program said earlier."""
 
+LONGEST_COMMAND = 200
+
 FRAME = " │┃█"
 """What programs draw beside a text: boxes and scroll bars."""
 
@@ -55,6 +57,8 @@ class Program(BaseModel):
     """Regular expressions, any of which shows that the program is busy."""
     dialog: list[Pattern]
     """Regular expressions, any of which shows that a dialog is waiting for the user."""
+    command: list[Pattern] = []
+    """Regular expressions whose group is what a dialog asks to run. They span rows, without frames or indentation."""
     submit: Annotated[str, Field(pattern=r"^[A-Za-z][A-Za-z0-9-]{0,15}$")] = "Enter"
     """The tmux name of the key that submits the input."""
     submit_delay_s: Annotated[float, Field(ge=0, le=5)] | None = None
@@ -70,12 +74,11 @@ class Program(BaseModel):
         # A dialog is where the composer was, or below it. The same words further up are only part of the talk.
         below = rows[first:] if typed else _last(rows)
         asks = [row.strip(FRAME) for row in below if _any(self.dialog, row)]
-        question = next((row for row in _last(rows)[::-1] if row.rstrip(FRAME).endswith("?")), "").strip(FRAME)
         return Screen(
             text="\n".join(rows),
             draft=self._draft(rows[first:], bright[first:]) if typed else None,
             working=any(_any(self.working, row) for row in _last(rows)),
-            question=(question or asks[0]) if asks else None,
+            question=self._question(rows, asks[0]) if asks else None,
         )
 
     def holds(self, screen: Screen, text: str) -> bool:
@@ -84,6 +87,21 @@ class Program(BaseModel):
         header, _, _ = text.partition("\n")
         shown = _letters(header) in draft or _letters(text)[-40:] in draft
         return shown or self.pasted.search(screen.draft or "") is not None
+
+    def _question(self, rows: list[str], fallback: str) -> str:
+        """Return what an open dialog asks, and the command that it asks about."""
+        questions = [row for row in _last(rows) if row.rstrip(FRAME).endswith("?")]
+        known = [row for row in questions if _any(self.dialog, row)]
+        question = (known or questions or [fallback])[-1].strip(FRAME)
+        text = "\n".join(row.strip(FRAME) for row in rows)
+        matches = [match for pattern in self.command for match in pattern.finditer(text)]
+        if not matches:
+            return question
+        last = max(matches, key=lambda match: match.start())
+        command = " ".join(last[last.lastindex or 0].split())
+        if len(command) > LONGEST_COMMAND:
+            command = f"{command[:LONGEST_COMMAND]}…"
+        return f"{question} `{command}`"
 
     def _draft(self, rows: list[str], bright: list[str]) -> str:
         typed = []
