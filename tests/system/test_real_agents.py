@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import httpx2
+import psutil
 import pytest
 
 from patience import PATIENCE_S
@@ -237,6 +238,33 @@ async def test_no_message_answers_what_an_agent_asks_its_user(house: House, prog
         tmux("send-keys", yes)
         await house.ask(path, lambda message: message["deliveries"][0]["state"] == "delivered")
         assert (house.home.shop / "done").exists()
+
+
+@pytest.mark.parametrize("program", ["claude", "codex", "opencode"])
+async def test_a_killed_agent_is_away_until_it_is_started_again_by_hand(house, program):
+    with house.pane("bash --norc") as tmux:
+        tmux("send-keys", f"postroom attach; {program}", "Enter")
+        await house.ask("/v1/agents", lambda agents: "is idle" in str(agents))
+        [process] = psutil.Process(int(tmux("display-message", "-p", "#{pane_pid}"))).children()
+        process.kill()
+        await house.ask("/v1/agents", lambda agents: not any(agent["endpoint_id"] for agent in agents))
+        assert "away" in house.run("postroom agents")
+        await house.send("A line of a long message.\n" * 300 + "Welcome back.")
+        tmux("send-keys", f"clear; {program}", "Enter")
+        await until(lambda: "Welcome back." in str(house.model.asked))
+    assert str(house.model.asked[-1]).count("A line of a long message.") == 300
+
+
+async def test_codex_in_its_sandbox_is_sent_to_the_tools(house):
+    command = f"PATH='{house.home.environment['PATH']}' postroom ack m1"
+    house.model.script = [("exec_command", {"cmd": command}), ("ack_message", {"id": "m1"}), "I have read it."]
+    await house.boss.request(
+        "POST", "/v1/messages", {"id": "m1", "recipient": "shop", "body": "Hi", "ack_within_s": 600}
+    )
+    with house.pane("postroom attach; exec codex --no-daemon --sandbox workspace-write --ask-for-approval never"):
+        await house.ask("/v1/messages/m1", is_read)
+    assert "acknowledge: ack_message" in str(house.model.asked[0])
+    assert "call Postroom's MCP tools instead" in house.model.asked[1][-1].text
 
 
 @asynccontextmanager
