@@ -20,6 +20,15 @@ bench-queue: .venv/ready tmux postgresql npm .cache/bench/ready tests/payloads/n
 bench-starts: .venv/ready postgresql ## Measure the daemon's start, a run's start, and label to pull request, beside 0.5 and 0.6 (10 minutes)
 	@$(MEASURE) bench/starts.py $(ARGS)
 
+bench-wake: export HCOM_RELEASE = 0.7.31
+bench-wake: .venv/ready tmux npm ## Measure how soon a message or a todo reaches a real agent's model, beside hcom (3 minutes)
+ifeq ($(filter --smoke,$(ARGS)),)
+	@$(UV) install --target .cache/hcom hcom==$(HCOM_RELEASE)
+	@$(BIN)/python scripts/agent_programs.py env $(MEASURE) bench/wake_speed.py $(ARGS)
+else
+	@$(MEASURE) bench/wake_speed.py $(ARGS)
+endif
+
 bench-release: .venv/ready postgresql tests/payloads/node_modules ## Compare the queue's throughput with that of the last release (20 minutes)
 	@$(MEASURE) bench/release_speed.py $(ARGS)
 

@@ -67,7 +67,7 @@ def _describe_origin(command: str) -> str:
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
     try:
         server = f", PostgreSQL {postgres.run('postgres', '--version').split()[2]}"
-    except FileNotFoundError:  # not every benchmark needs it
+    except OSError:  # not every benchmark needs it, and a user namespace cannot start it
         server = ""
     return (
         f"`{command} ARGS={shlex.quote(' '.join(sys.argv[1:]))}`, {date.today()}, "
