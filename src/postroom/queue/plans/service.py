@@ -153,6 +153,7 @@ class Plans:
                 queue=todo.queue,
                 title=todo.title,
                 status="blocked" if todo.after else "waiting",
+                assignee=todo.assignee,
                 after=list(todo.after),
             )
             for ref, todo in fresh.items()
