@@ -206,12 +206,17 @@ class CheckedName(Name):
         self.noun = noun
 
     def convert(self, value: str, param: Any, context: Any) -> str:
-        if not value or value == param.default or context.resilient_parsing or context.meta.get("json"):
-            return value
+        if value and value != param.default and not context.resilient_parsing:
+            self.warn_of_typo(value, context)
+        return value
+
+    def warn_of_typo(self, value: str, context: click.Context) -> None:
+        """Warn if the name is unknown, and close to a known one."""
+        if context.meta.get("json"):
+            return
         known = self.known_names(context)
         if value not in known and (near := _find_near_name(value, known)):
             output.warn(f"there is no {self.noun} {value!r}; did you mean {near!r}?")
-        return value
 
 
 def _find_near_name(typed: str, known: list[str]) -> str | None:

@@ -11,7 +11,7 @@ from urllib.parse import quote
 import click
 
 from postroom.cli import output
-from postroom.cli.command import AGENT, Command, Duration, Group, Id, remember
+from postroom.cli.command import AGENT, Command, Duration, Group, Id, Name, remember
 from postroom.cli.output import Column, age, ago, short
 from postroom.core.files import read_stdin
 from postroom.core.request import call, call_until
@@ -100,7 +100,7 @@ def _format(mail: dict[str, Any]) -> str:
 
 
 @click.command(cls=Command)
-@click.argument("to", type=AGENT)
+@click.argument("to", type=Name(AGENT.path))
 @click.argument("text")
 @click.option("--reply-to", type=Id("message"), help="The id of the message to reply to.")
 @click.option("--urgent", "priority", flag_value="urgent", help="Deliver ahead of other queued messages.")
@@ -115,6 +115,8 @@ def send(to: str, text: str, wait: float, **more: Any) -> None:
     sent = call("POST", "/v1/messages", {key: value for key, value in new.items() if value})
     id = sent["message"]["id"]
     remember(id)
+    if sent["warning"]:
+        AGENT.warn_of_typo(to, click.get_current_context())
     if not wait:
         why = f": {sent['warning']}" if sent["warning"] else ""
         output.answer(sent, f"{click.style(short(id), bold=True)} {output.clean(say_state(sent) + why)}")
