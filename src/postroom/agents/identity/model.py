@@ -118,7 +118,7 @@ class AgentView(Agent):
     todo: str | None
     """What it works on."""
     awaits: str | None = None
-    """Why it may be idle with its todo: `its steps`, or `a reply from NAME`."""
+    """What it waits for: `its steps`, or `a reply from NAME`."""
     branch: str | None = None
     channels: list[str] = field(default_factory=list)
     repositories: list[str] = field(default_factory=list)
