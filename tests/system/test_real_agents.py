@@ -261,9 +261,9 @@ async def test_codex_in_its_sandbox_is_sent_to_the_tools(house):
     await house.boss.request(
         "POST", "/v1/messages", {"id": "m1", "recipient": "shop", "body": "Hi", "ack_within_s": 600}
     )
-    with house.pane("postroom attach; exec codex --no-daemon --sandbox workspace-write --ask-for-approval never"):
+    with house.pane("postroom run -- codex --sandbox workspace-write --ask-for-approval never"):
         await house.ask("/v1/messages/m1", is_read)
-    assert "acknowledge: ack_message" in str(house.model.asked[0])
+    assert "acknowledge: ack_message]" in str(house.model.asked[0])
     assert "call Postroom's MCP tools instead" in house.model.asked[1][-1].text
 
 
