@@ -534,7 +534,7 @@ async def test_a_pane_gets_its_mail_and_is_gone_when_it_closes(post: Post, anna:
         await bob.request("POST", "/v1/agents", {"place": f"tmux:{terminal.socket}:{pid}:{terminal.pane}"})
         await bob.create("builds", "x")
         [todo] = await bob.claim_next()
-    sent = await anna.request("POST", "/v1/messages", {"recipient": "bob", "body": "Hello", "ack_within_s": 600})
+    sent = await anna.request("POST", "/v1/messages", {"recipient": "bob", "body": "Hello"})
     await until(lambda: terminal.facts("sent"))
     assert terminal.facts("sent")[0].endswith(f"postroom ack {sent['message']['id']}]\nHello")
     terminal.tmux("kill-server")

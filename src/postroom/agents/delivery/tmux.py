@@ -310,8 +310,9 @@ async def find_commands(agents: Iterable[Agent]) -> dict[str, str]:
 
 
 def _text(agent: Agent, message: Due) -> str:
-    """Return what is pasted. An acknowledgement costs a model request, so only a delivery that needs one asks."""
-    return plain(message, has_tools=agent.has_tools, needs_ack=message.delivery.ack_within_ms is not None)
+    """Return what is pasted. An acknowledgement costs a model request, and Postroom waits for none of its own."""
+    needs_ack = message.created_by != "postroom" or message.delivery.ack_within_ms is not None
+    return plain(message, has_tools=agent.has_tools, needs_ack=needs_ack)
 
 
 def _if_unchanged(look: Look, message: Due, step: str, command: str = "") -> tuple[str, ...]:
