@@ -79,6 +79,11 @@ FREE, WORKS, NOT_READY = "free", "works", "not ready"
             "asks: Would you like to run the following command? `rm -r build`",
         ),
         (
+            "opencode",
+            "  ┃  △ Permission required\n  ┃  $ API_TOKEN=hunter22 psql postgres://me:s3cret!@db\n  ┃  Allow once",
+            "asks: △ Permission required `API_TOKEN=[redacted] psql postgres://me:[redacted]@db`",
+        ),
+        (
             "Qwen Code",
             f"  ? Shell\n\n   rm {'x' * 300}\n\n   Allow execution of: 'rm'?\n\n   › 1. Yes",
             f"asks: Allow execution of: 'rm'? `rm {'x' * 197}…`",

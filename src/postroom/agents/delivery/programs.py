@@ -8,6 +8,7 @@ from typing import Annotated
 from pydantic import BaseModel, ConfigDict, Field, RootModel
 
 from postroom.core import settings_loader
+from postroom.sandbox.redaction import Redactor, find_in_file
 
 Pattern = re.Pattern[str]
 
@@ -98,7 +99,9 @@ class Program(BaseModel):
         if not matches:
             return question
         last = max(matches, key=lambda match: match.start())
-        command = " ".join(last[last.lastindex or 0].split())
+        words = last[last.lastindex or 0].split()
+        secrets = find_in_file("command", "\n".join(words))  # other agents and notifications show the status
+        command = Redactor(secrets).text(" ".join(words))
         if len(command) > LONGEST_COMMAND:
             command = f"{command[:LONGEST_COMMAND]}…"
         return f"{question} `{command}`"
