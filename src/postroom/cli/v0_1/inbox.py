@@ -23,10 +23,22 @@ def inbox(unread: bool, mark_read: bool, wait: float, **query: Any) -> None:
     if unread:
         query["since"] = _last_read(query)
     page = call_until(lambda left: request("GET", "/v1/inbox", wait_s=left, **query), wait, lambda it: it["messages"])
-    if mark_read and page["messages"]:
-        position = {"for": page["mailbox"], "since": page["next_since"]}
-        page["unread"] = request("POST", "/v1/inbox/read", position)["unread"]
+    if not mark_read or not page["messages"]:
+        emit(page, _render)
+        return
+    position = {"for": page["mailbox"], "since": page["next_since"]}
+    page["unread"] = _count_unread(position)
     emit(page, _render)
+    request("POST", "/v1/inbox/read", position)
+
+
+def _count_unread(position: Json) -> int:
+    """Return how many messages after this position are unread."""
+    count = 0
+    while (page := request("GET", "/v1/inbox", limit=200, **position))["messages"]:
+        count += sum(not mail["read"] for mail in page["messages"])
+        position = position | {"since": page["next_since"]}
+    return count
 
 
 def _last_read(query: Json) -> str | None:
