@@ -33,7 +33,7 @@ def build(client: str, server: list[str]) -> dict[Path, bytes]:
         "default_tools_approval_mode": "approve",  # else `codex exec` refuses them
     }
     if client == "codex":
-        tools["env_vars"] = ["POSTROOM_URL", "POSTROOM_TOKEN"]
+        tools["env_vars"] = ["POSTROOM_URL", "POSTROOM_TOKEN", "TMUX", "TMUX_PANE"]
     command = shlex.join(["env", f"POSTROOM_DATA={data}", sys.executable, "-I", "-S", hook.__file__, client])
     hooks: dict[str, list[dict[str, object]]] = {
         event: [{"hooks": [{"type": "command", "command": f"{command} {event}", "timeout": 3}]}] for event in EVENTS
