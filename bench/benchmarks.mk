@@ -89,7 +89,7 @@ bench-review: .venv/ready postgresql ## Measure the search for secrets, and the 
 bench-plans: .venv/ready postgresql ## Measure dependencies, schedules and the edit hook (15 minutes)
 	@$(MEASURE) bench/plan_speed.py $(ARGS)
 
-bench-waking: .venv/ready postgresql ## Measure the CPU cost of waking 50 agents beside 100,000 todos (5 minutes)
+bench-notices: .venv/ready postgresql ## Measure the CPU cost of waking 50 agents beside 100,000 todos (5 minutes)
 	@$(MEASURE) bench/waking_cost.py $(ARGS)
 
 bench-polling: .venv/ready postgresql tests/payloads/node_modules ## Measure the delay and the cost of polling (7 minutes)

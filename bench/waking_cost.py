@@ -62,7 +62,7 @@ async def main() -> None:
         for engine in ENGINES:
             for case in benchmark.cases(CASES):
                 rows.append(await measure(bed, engine, case))
-    report.publish("waking", "Deciding whom to wake", f"{ABOUT}\n{report.to_markdown(rows)}")
+    report.publish("notices", "Deciding whom to wake", f"{ABOUT}\n{report.to_markdown(rows)}")
 
 
 if __name__ == "__main__":
