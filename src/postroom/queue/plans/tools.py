@@ -19,7 +19,7 @@ from postroom.queue.todos import scope
 from postroom.queue.todos.model import OnFailure, WaitFor
 from postroom.queue.todos.requests import NewTodo
 
-STEPS = "Create a plan instead: [{ref, title, payload, after: [refs]}]. Other arguments are defaults for its steps."
+STEPS = "Create a plan instead: [{ref, title, payload, assignee, after: [refs]}]. Other arguments are their defaults."
 
 
 async def create_for(
@@ -35,7 +35,7 @@ async def create_for(
     subject: Annotated[str | None, Field(description="Todos of one subject run one at a time.")] = None,
     after: Annotated[list[str] | None, Field(description="Ids of todos that must be done first.")] = None,
     on_failure: OnFailure = "hold",
-    wait_for: WaitFor = "merge",
+    wait_for: Annotated[WaitFor, Field(description="Only for pull requests.")] = "merge",
     steps: Annotated[list[dict[str, Any]] | None, Field(description=STEPS)] = None,
     notify: Annotated[bool, Field(description="Get a message when the plan ends or is stuck.")] = False,
 ) -> CallToolResult:

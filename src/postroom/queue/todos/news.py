@@ -25,8 +25,8 @@ WORDING = {
     "dead": TODO + " has failed for good: {note}\n{title}",
     "cancelled": "Stop working on the todo {id}: {note}",
     "taken_back": "Stop working on the todo {id}: {note}",
-    "abandoned": TODO
-    + " has lost its worker {agent} ({note}). It stays in the queue while it has attempts left.\n{title}",
+    "abandoned": TODO + " has lost its worker {agent} ({note}). You need do nothing, unless it is assigned: "
+    "then tell your user that it waits for that agent.\n{title}",
     "prompted": TODO + " is held up: {agent} has been waiting for minutes at a prompt for its user.\n{title}",
     "steps_ended": "You still hold the todo {id}, and none of the todos that you created for it is under way.",
     "outage": "Postroom was restarted, and you still hold the todo {id}. If a call failed meanwhile, repeat it.",

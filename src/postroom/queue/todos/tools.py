@@ -67,7 +67,7 @@ async def claim(todos: Service, caller: Caller, id: Id) -> CallToolResult:
 
 
 async def heartbeat(todos: Service, caller: Caller, id: Id, lease_id: LeaseId) -> CallToolResult:
-    """Renew your lease. Call this before lease_expires_at."""
+    """Renew your lease. Any other call does that too."""
     return answer(await todos.leases.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)))
 
 
