@@ -111,8 +111,10 @@ class Agent:
         start = time.monotonic()
         created = call_daemon(daemon, "POST", "/v1/todos", {"queue": queue, "title": "Build the release"})
         seconds = self.seconds_until(queue, start)
-        call_daemon(daemon._replace(agent="shop"), "POST", f"/v1/todos/{created['todo']['id']}/claim", {})
-        call_daemon(daemon, "POST", f"/v1/todos/{created['todo']['id']}/cancel", {})
+        path = f"/v1/todos/{created['todo']['id']}"
+        worker = daemon._replace(agent="shop")
+        claimed = call_daemon(worker, "POST", f"{path}/claim", {})
+        call_daemon(worker, "POST", f"{path}/complete", {"lease_id": claimed["lease_id"]})
         return seconds
 
 

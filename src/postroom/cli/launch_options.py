@@ -1,11 +1,13 @@
 """The options that `postroom run` adds to an agent program's command line."""
 
-import json
 import re
 import subprocess
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
+
+from postroom.cli import jsonc
+from postroom.core.files import read_text
 
 HELP_TIMEOUT_S = 30
 APPROVALS = {
@@ -48,7 +50,7 @@ def may_bypass_permissions(command: Sequence[str], user_folder: Path) -> bool:
         return False
     for file in (Path(".claude/settings.local.json"), Path(".claude/settings.json"), user_folder / "settings.json"):
         with suppress(OSError, ValueError, LookupError, TypeError):
-            return bool(json.loads(file.read_bytes())["permissions"]["defaultMode"] == "bypassPermissions")
+            return bool(jsonc.loads(read_text(file))["permissions"]["defaultMode"] == "bypassPermissions")
     return False
 
 

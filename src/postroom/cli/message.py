@@ -182,7 +182,8 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
     if messages:
         newest = messages[-1]
         remember(newest["id"])
-        output.next_steps(f"postroom send {output.clean(newest['sender'])} TEXT --reply-to {short(newest['id'])}")
+        if newest["sender"] != "postroom":
+            output.next_steps(f"postroom send {output.clean(newest['sender'])} TEXT --reply-to {short(newest['id'])}")
 
 
 def _print(mail: dict[str, Any]) -> None:

@@ -18,6 +18,25 @@ async def test_a_creator_hears_once_that_its_worker_is_held_up_or_has_died(team)
     assert await team.mail(lead, after_s=61) == []
 
 
+async def test_a_lead_hears_of_a_dead_step_but_not_of_a_result_that_it_will_get_anyway(team, bob):
+    lead = await team.start("lead", queues=[])
+    good = await lead.create("inbox", "Good", assignee="bob")
+    bad = await lead.create("inbox", "Bad")
+    await lead.create("inbox", "Merge", assignee="lead", after=[good, bad])
+    await bob.complete(await bob.claim(good))
+    await bob.fail(await bob.claim(bad), note="No disk", retry=False)
+    assert await team.mail(lead) == [f"The todo {bad.id} in the queue inbox has failed for good: No disk\nBad"]
+
+
+async def test_news_that_the_person_has_not_read_is_no_problem(team, person):
+    ann = await team.start("ann")
+    await ann.complete(await ann.claim(await person.create("inbox", "X", assignee="ann")))
+    for _ in range(2):
+        await team.post.let_pass(400)
+    assert (await person.request("GET", "/v1/status"))["problems"] == []
+    assert "is done by ann" in (await team.mail(person))[0]
+
+
 async def test_a_worker_hears_only_of_the_todos_that_it_loses(team, person):
     ann = await team.start("ann", queues=[])
     released, cancelled, taken = [await ann.claim(await person.create("inbox", title)) for title in "abc"]
@@ -104,3 +123,4 @@ async def test_a_holder_waits_for_a_reply_and_is_a_problem_once_it_waits_for_not
     await team.post.let_pass(61)
     [problem] = (await person.request("GET", "/v1/status"))["problems"]
     assert problem["what"] == "lead is idle, and has not finished its todo"
+    assert "lead is idle" in str(await person.request("GET", f"/v1/trace/{task.id}"))

@@ -47,8 +47,16 @@ select * from (
     from {notices.changed} and coalesce(blocked, state) = 'pending' and assignee <> created_by and assignee not in {notices.woken}
     union all
     select 'ended', created_by, cast(claimed_at as text), id, queue, title, owner, case when state <> 'done' then coalesce(note, '') end
-    from {notices.changed} and coalesce(reason, state) in ('done', 'exhausted', 'refused') and assignee is not null
-      and owner <> created_by and created_by in (select name from agents)
+    from {notices.changed} and coalesce(reason, state) in ('done', 'exhausted', 'refused') and owner <> created_by and case
+      when assignee is null then created_by in {notices.readers}
+      when state = 'done' and linked and created_by in {notices.woken} then not exists (  -- its own step gets the result
+        select 1 from dependencies
+        where after_id = todos.id and todos.created_by = (
+          select next.assignee from todos as next where next.id = todo_id and coalesce(next.reason, '') <> 'cancelled'
+        )
+      )
+      else created_by in (select name from agents)
+    end
     union all
     select 'dead', agent, cast(claimed_at as text), id, queue, title, owner, note
     from subscriptions cross join {notices.changed} and coalesce(reason, '') in ('exhausted', 'refused')

@@ -77,11 +77,11 @@ def _describe(agent: Listener, todo: Candidate) -> str:
     """Return the notice. It repeats no text of the todo, which would seem to come from Postroom."""
     sentences = [f"The todo {todo.id} in the queue {todo.queue} {'is for you' if todo.assignee else 'is waiting'}."]
     if is_foreign(agent, todo):
-        sentences.append("It was created in another repository than yours.")
+        sentences.append("It comes from another repository: release it unless you can work there.")
     if agent.has_tools is None:
         sentences.append(f"Call Postroom's claim tool with this id, or without it run: postroom todo claim {todo.id}")
     elif agent.has_tools:
-        sentences.append("Call Postroom's claim tool with this id, and do it.")
+        sentences.append("Call Postroom's claim tool with this id to begin.")
     else:
         sentences.append(f"To do it, run: postroom todo claim {todo.id}")
     return " ".join(sentences)

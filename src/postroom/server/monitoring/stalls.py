@@ -15,6 +15,7 @@ class _Taker(NamedTuple):
     """An agent that a todo is meant for."""
 
     name: str
+    is_known: bool
     is_attached: bool
     allowed_queues: str | None
     status: str | None
@@ -42,7 +43,7 @@ def _describe(taker: _Taker, queue: str) -> str:
     if taker.holds_todo and taker.status in (None, "is working"):
         return "works on another todo"
     if not taker.is_attached:
-        return "is away"
+        return "is away" if taker.is_known else "is a name that no agent has used"
     if taker.status not in (None, "is idle"):
         return str(taker.status)
     if taker.has_given_up:

@@ -1,5 +1,5 @@
 -- name: takers
-select takers.name, endpoint_id is not null, tokens.queues, coalesce(waiting_for, status), todos.id is not null,
+select takers.name, token is not null, endpoint_id is not null, tokens.queues, coalesce(waiting_for, status), todos.id is not null,
        case when todos.id is not null then {holders.awaits} end,
        exists (
          select 1 from attempts

@@ -75,10 +75,13 @@ where reason is not null and reason <> 'cancelled' and updated_at > {now} - 8640
 order by updated_at desc;
 
 -- name: mail
--- A comment for a running agent is not stuck: if it does not arrive, it becomes a follow-up.
+-- A comment for a running agent is not stuck: if it does not arrive, it becomes a follow-up. Nor is unread news for the person.
 select agent, 'queued', count(*), min(deliveries.updated_at), coalesce(waiting_for, last_error) from deliveries
 join agents on name = agent
-where due_at < 253370764800000 and (select kind from messages where id = message_id) <> 'issue.comment'
+where due_at < 253370764800000 and (
+  select kind <> 'issue.comment' and (kind, created_by, agent) <> ('status.update', 'postroom', 'admin')
+  from messages where id = message_id
+)
 group by agent, coalesce(waiting_for, last_error)
 union all
 select agent, 'failed', count(*), min(updated_at), coalesce(last_error, reason) from deliveries

@@ -109,9 +109,11 @@ class Tracer:
                 at = max([todo.updated_at, *(end for _, end in worked)])  # the attempt is recorded a moment later
                 steps.append(Step(at, "dead", todo.id, None, why))
             case Todo(state="claimed", lease_expires_at=int(at)):
-                steps.append(
-                    Step(at, "due", todo.id, todo.owner, "the lease will expire at this time unless it is renewed")
-                )
+                text = "the lease will expire at this time unless it is renewed"
+                owner = await self.messages.agents.store.get(todo.owner or "")
+                if owner and owner.status not in (None, "is working"):
+                    text = f"{owner.name} {owner.status}; {text}"
+                steps.append(Step(at, "due", todo.id, todo.owner, text))
             case Todo(follows=None, available_at=int(at)):
                 steps.append(Step(at, "due", todo.id, None, "it can be claimed"))
             case _:

@@ -9,7 +9,7 @@ order by received_at;
 
 -- name: notices
 -- The agents that were notified of a todo, with the state of each message.
-select messages.created_at, messages.id, agent, coalesce(last_error, reason, case
+select messages.created_at, messages.id, agent, coalesce(last_error, replace(reason, 'cancelled', 'withdrawn'), case
   when state in ('pending', 'sending') then 'queued' when state = 'awaiting_ack' then 'delivered' else state
 end) from messages
 join deliveries on message_id = messages.id
