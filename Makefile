@@ -16,10 +16,10 @@ help: ## List the usual targets; CONTRIBUTING.md has the specialized ones
 demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash and a daemon crash
 	@$(BIN)/postroom demo $(ARGS)
 
-test: test-setup ## Test every behavior once, on SQLite and with stand-ins for the heavy programs
+test: test-setup ## Run the cheap tests and one story of each file, on SQLite (about five minutes)
 	$(BIN)/pytest $(PARALLEL) --part main $(ARGS)
 
-test-matrix: test-setup ## Run what `make test` leaves out: PostgreSQL, Gitea, tmux, Chromium, old releases and storms
+test-matrix: test-setup ## Run what `make test` leaves out: the other stories, PostgreSQL, Gitea, tmux, Chromium, old releases and storms
 	$(BIN)/pytest $(PARALLEL) --part matrix $(ARGS)
 
 test-quick: .venv/ready ## Run a cross-section of the tests (under a minute)

@@ -1,7 +1,8 @@
 """A pytest plugin: `--part` runs a part of the tests, chosen by rules that need no list of tests.
 
-`main` has every behavior once, unless it needs a heavy program. `matrix` has those, and repeats each behavior with one
-of its surroundings changed at a time. `quick` is a cross-section of `main`.
+`main` has each cheap behavior once, and the first story of each file. `matrix` has the other stories and whatever needs
+a heavy program, and repeats each behavior with one of its surroundings changed at a time.
+`quick` is a cross-section of `main`.
 The parts do not depend on the order of the tests, which is random.
 """
 
@@ -34,6 +35,9 @@ HEAVY_VALUES = {
 }
 """Parameters that choose a heavy fixture. A test that starts such a program in another way is marked `matrix`."""
 
+STORY_FIXTURES = {"launcher", "rig", "shop", "thread_launcher", "trial", "trial_runner"}
+"""Fixtures that give a test runs, a trial or a git repository. Such a story costs about a second of CPU."""
+
 QUICK_SIZE = 200
 
 
@@ -53,12 +57,23 @@ def choose(items, part):
     variants = defaultdict(list)
     for item in sorted(items, key=_preference):
         variants[_behavior(item)].append(item)
-    main = {first for first, *_ in variants.values() if not _is_heavy(first)}
+    light = [first for first, *_ in variants.values() if not _is_heavy(first)]
+    cheap = {item for item in light if not _is_story(item)}
+    main = cheap | _first_stories(light)
     if part == "main":
         return main
     if part == "quick":
         return _cross_section(main)
     return {item for group in variants.values() for item in _vary_each(group)} - main
+
+
+def _first_stories(items):
+    """Return the first story of each file, with one set of parameters."""
+    stories = {}
+    for item in sorted(items, key=_position):
+        if _is_story(item):
+            stories.setdefault(item.path, item)
+    return set(stories.values())
 
 
 def _vary_each(variants):
@@ -76,6 +91,18 @@ def _is_heavy(item):
     if item.get_closest_marker("matrix") or HEAVY_FIXTURES.intersection(real):
         return True
     return any(_parameters(item).get(name) == value for name, value in HEAVY_VALUES.items())
+
+
+def _is_story(item):
+    return _is_slow(item) or not STORY_FIXTURES.isdisjoint(item.fixturenames)
+
+
+def _is_slow(item):
+    return any(marker.name in ("slow", "journey") for marker in item.iter_markers())
+
+
+def _position(item):
+    return item.path, item.location[1], item.nodeid
 
 
 def _parameters(item):
@@ -99,8 +126,8 @@ def _preference(item):
 def _cross_section(items):
     """Take the first test of every file, then the second, and so on, each with one set of parameters."""
     files = defaultdict(dict)
-    for item in sorted(items, key=lambda item: (item.path, item.location[1], item.nodeid)):
-        if not (item.get_closest_marker("slow") or item.get_closest_marker("journey")):
+    for item in sorted(items, key=_position):
+        if not _is_slow(item):
             files[item.path].setdefault(item.nodeid.partition("[")[0], item)
     rounds = zip_longest(*(functions.values() for functions in files.values()))
     return list(filter(None, chain.from_iterable(rounds)))[:QUICK_SIZE]

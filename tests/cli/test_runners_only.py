@@ -5,6 +5,8 @@ import shutil
 import subprocess
 import sys
 
+import pytest
+
 from cli.in_process import invoke
 from postroom.detect.model import Commands, FailedTrial, TrialOutcome
 from processes import serve
@@ -66,6 +68,7 @@ def test_work_that_no_check_tests_is_named(tmp_path):
         assert [each in said for each in (*expected, "failed its trial")] == [True, True, True, False], said
 
 
+@pytest.mark.matrix
 def test_missing_tools_and_services_are_named_and_not_installed(tmp_path):
     git(tmp_path, "init", "--quiet")
     git(tmp_path, "commit", "--allow-empty", "-m", "Begin")

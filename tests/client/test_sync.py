@@ -82,6 +82,7 @@ async def test_a_forgotten_client_ends_its_threads(target):
     await until(lambda: set(threading.enumerate()) <= before)
 
 
+@pytest.mark.matrix
 def test_parent_and_child_work_after_a_fork(run_program, target, name):
     run_program(FORKING)
     with SyncClient(target) as client:
@@ -89,6 +90,7 @@ def test_parent_and_child_work_after_a_fork(run_program, target, name):
     assert titles == {"before", "child", "parent", "child alone"}
 
 
+@pytest.mark.matrix
 def test_a_thread_works_on_after_the_main_thread_has_ended(run_program):
     assert run_program(OUTLIVING) == "after 2\n"
 

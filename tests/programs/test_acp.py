@@ -97,6 +97,7 @@ async def test_a_conversation_is_resumed_and_its_replay_is_ignored(drive, agent,
     assert result.note == "Fix it"
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("option", ["reject_once", "reject_always"])
 async def test_after_a_refusal_the_agent_goes_on(drive, agent, monkeypatch, option):
     monkeypatch.setenv("REJECTS", option)
@@ -110,12 +111,14 @@ def shell(tmp_path):
     return open_shell(tmp_path, sandbox=False)
 
 
+@pytest.mark.matrix
 def test_a_program_that_cannot_resume_has_lost_the_conversation(shell, agent):
     request = TurnRequest(prompt="", time_limit_s=900, session="s1", variables={"RESUMES": "none"})
     turn = take_turn(shell, agent(""), request)
     assert turn.result.session_lost
 
 
+@pytest.mark.matrix
 def test_a_program_that_dies_is_noticed_although_its_child_holds_the_pipes(shell, agent):
     child = "subprocess.Popen(['sleep', '600'], start_new_session=True)\n"
     program = agent(WORK + child + "print('Out of memory', file=sys.stderr)\nos._exit(3)")
@@ -142,6 +145,7 @@ class HastyClock(Log):
         return self._now
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("ending", "last_output", "unanswered"),
     [("time.sleep(600)", "acp.tool_result", True), ("run('sleep 600')", "sleep 600", False)],

@@ -103,6 +103,7 @@ def test_invalid_settings_are_named(build_profile, command, files, variables, me
         build_profile(command, files, **variables)
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize(("script", "code"), [('echo new > "$CLAUDE_CONFIG_DIR/.credentials.json"', 0), ("true", 1)])
 def test_a_login_runs_apart_from_what_an_agent_left_and_replaces_only_on_success(tmp_path, script, code):
     (login := tmp_path / "sandboxes/fixer/login/.claude").mkdir(parents=True)

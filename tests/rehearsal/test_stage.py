@@ -55,6 +55,7 @@ def test_the_socket_fits_however_long_the_temporary_folder_is(temporary, monkeyp
     assert folder.is_relative_to(link) == (length == 53)
 
 
+@pytest.mark.matrix
 def test_the_daemon_answers_and_ends_with_its_parent(temporary):
     with open_stage() as stage:
         stage.start_daemon({}, token="token")

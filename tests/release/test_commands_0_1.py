@@ -59,6 +59,7 @@ def variables(tmp_path_factory):
         yield variables
 
 
+@pytest.mark.matrix
 def test_the_session_has_the_recorded_output_with_the_old_api(variables):
     outcomes = play(variables | {"POSTROOM_API": "0.1"}, run)
     for (line, outcome), (_, recorded) in zip(outcomes, read_session(), strict=True):

@@ -48,6 +48,7 @@ def test_only_a_steady_difference_in_behavior_is_reproduced(reproducer_for, tmp_
     assert_outcomes(reproducer, expected)
 
 
+@pytest.mark.matrix
 def test_a_changed_template_counts_through_the_code_that_reads_it(reproducer_for):
     base = BASE | {"greeting.html": "Hello", "page.py": "def render(): return open('greeting.html').read()\n"}
     expected = {"import page\ndef test_it(): assert page.render() == 'Hello'\n": "reproduced"}
@@ -64,6 +65,7 @@ def test_a_hang_meets_its_deadline(reproducer_for, monkeypatch):
     assert_outcomes(reproducer, {"import time; time.sleep(999)": "does not finish on the base"})
 
 
+@pytest.mark.matrix
 def test_each_side_keeps_its_own_setup_and_only_the_test_file_runs(reproducer_for, tmp_path):
     log = tmp_path / "log"
     suite = f"import cart\ndef test_suite(): print(cart.total([]), file=open('{log}', 'a'))\n"

@@ -125,6 +125,7 @@ LIST_COMMITS = "for d in . lib nested-*; do git -C $d rev-list --no-walk --ignor
 LIST_BLOBS = "find . -name .git -prune -o -type f -print | git hash-object --stdin-paths"
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("seed", range(5))
 def test_no_sequence_of_git_commands_loses_work(tmp_path, seed, each_git):
     choose = random.Random(seed if each_git == "git" else seed + 5)

@@ -207,6 +207,7 @@ def test_copies_are_renewed_without_undoing_setup(shop):
     assert not sh(shop, "git branch --list 'postroom/*'")
 
 
+@pytest.mark.matrix
 def test_submodules_keep_their_ignored_files_and_follow_the_branch(tmp_path):
     shop = make_repository(tmp_path, submodule=True)
     setup = "mkdir -p lib/node_modules; touch lib/node_modules/dep"

@@ -50,6 +50,7 @@ def test_hooks_run_for_the_agent_only(shop):
     assert "fix" in files(shop)
 
 
+@pytest.mark.matrix
 def test_programs_configured_by_the_agent_do_not_run(tmp_path):
     shop = make_repository(tmp_path, submodule=True)
     sh(tmp_path, f"printf '#!/bin/sh\\ntouch {tmp_path}/ran' > spy; chmod +x spy")
@@ -83,6 +84,7 @@ def test_git_works_in_a_sandbox_with_only_the_mounts(tmp_path):
     assert sh(shop, f"git show {BRANCH}:cart") == sh(shop, "git show release:cart")
 
 
+@pytest.mark.matrix
 def test_work_in_a_submodule_continues_in_the_next_run(tmp_path):
     shop = make_repository(tmp_path, submodule=True)
     assert attempt(shop, "test -f lib/code; commit fix").warnings == []
@@ -116,6 +118,7 @@ def test_a_branch_that_the_user_has_checked_out_is_not_moved(shop):
     assert files(shop) == {"cart", "one", "two", "three", "mine"}
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("vanished", [False, True])
 def test_a_worktree_of_release_0_2_is_continued(tmp_path, vanished):
     shop = make_repository(tmp_path, submodule=True)

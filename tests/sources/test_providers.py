@@ -108,6 +108,7 @@ def test_published_signatures(provider: str, secret: str, body: bytes, now: int,
             receive(theirs, wrong, content, now)
 
 
+@pytest.mark.matrix
 @given(st.data())
 @settings(max_examples=300)
 @pytest.mark.parametrize("provider", ["slack", "standard"])

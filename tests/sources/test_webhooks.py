@@ -292,6 +292,7 @@ async def test_agents_read_the_events_of_their_todos(post: Post, anna: Client) -
         assert todo["queue"] == "other"
 
 
+@pytest.mark.matrix
 async def test_the_first_day_at_the_command_line(tmp_path: Path) -> None:
     run = partial(postroom, tmp_path)
     with serve(tmp_path):

@@ -31,16 +31,46 @@ def test_one_engine(database_url): pass
 def test_forge(database_url, hosted): pass
 """
 
+STORIES = """
+import pytest
+
+@pytest.fixture
+def rig(): pass
+
+@pytest.mark.matrix
+def test_heavy(rig): pass
+
+@pytest.mark.parametrize("text", ["empty", "long"])
+def test_telling(rig, text): pass
+
+def test_edge(rig): pass
+
+@pytest.mark.journey
+def test_kill(): pass
+
+def test_rule(): pass
+"""
+
 
 @pytest.fixture(params=[1, -1], ids=["forward", "backward"])
-def choose(request, pytester):
+def collect(request, pytester):
+    """Give a function that collects files, and returns a function from a part to the names of its tests."""
+
+    def collect_files(files):
+        pytester.makepyfile(**files)
+        items, _ = pytester.inline_genitems("--disable-plugin-autoload", "-W", "ignore")
+        return lambda part: {item.name for item in selection.choose(items[:: request.param], part)}
+
+    return collect_files
+
+
+@pytest.fixture
+def choose(collect):
     contract = "import pytest\n@pytest.mark.parametrize('hosted', ['github', 'gitlab'])\ndef test_both(hosted): pass"
-    pytester.makepyfile(**{"tests/test_suite": SUITE, "tests/forges/test_some_contract": contract})
-    items, _ = pytester.inline_genitems("--disable-plugin-autoload", "-W", "ignore")
-    return lambda part: {item.name for item in selection.choose(items[:: request.param], part)}
+    return collect({"tests/test_suite": SUITE, "tests/forges/test_some_contract": contract})
 
 
-def test_main_has_every_behavior_once_and_the_matrix_has_heavy_programs_and_variants(choose):
+def test_main_has_cheap_behaviors_once_and_the_matrix_has_heavy_programs_and_variants(choose):
     assert choose("main") == {
         *("test_both[github]", "test_both[gitlab]", "test_patient", "test_forge[sqlite-gitlab]"),
         *("test_input[sqlite-empty]", "test_input[sqlite-long]"),
@@ -54,6 +84,13 @@ def test_main_has_every_behavior_once_and_the_matrix_has_heavy_programs_and_vari
         "test_one_engine[postgresql]",
         "test_storm",
     }
+
+
+def test_main_has_the_first_story_of_each_file_and_the_matrix_has_the_others(collect):
+    another = "import pytest\n@pytest.mark.slow\ndef test_elsewhere(): pass"
+    choose = collect({"tests/test_some_stories": STORIES, "tests/test_another_story": another})
+    assert choose("main") == {"test_telling[empty]", "test_rule", "test_elsewhere"}
+    assert choose("matrix") == {"test_heavy", "test_telling[long]", "test_edge", "test_kill"}
 
 
 def test_in_the_quick_part_the_files_take_turns_without_their_slow_tests(choose, monkeypatch):

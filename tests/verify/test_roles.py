@@ -80,6 +80,7 @@ def test_a_change_does_not_turn_tests_into_source(tmp_path):
     assert not is_source(tmp_path, "test_cart.py", {"test_cart.py": PYTHON_TEST}, {"cart.py": "import test_cart"})
 
 
+@pytest.mark.matrix
 def test_an_uncalled_function_in_such_a_file_is_named(tmp_path):
     shop = Shop(tmp_path)
     cart = "import e2e.keys\ndef total(prices):\n    return {}\n"

@@ -129,6 +129,7 @@ async def test_a_released_plain_handler_does_not_continue(anna):
     assert not continued.is_set()
 
 
+@pytest.mark.matrix
 async def test_two_signals_end_a_process_whose_handler_is_blocked(post, anna):
     program = """
 import asyncio, os, signal, time
@@ -182,6 +183,7 @@ async def test_payloads_and_results_may_hold_common_types(anna):
     assert todo["payload"] == todo["result"] == {"at": "2027-01-05T00:00:00Z", "price": "3.10", "took": 60}
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("result", ["é" * 300_000, [0] * 90_000, "x" * 2**24], ids=["bytes", "values", "oversized"])
 async def test_reports_stay_within_the_body_limits(anna, result):
     statuses = set()

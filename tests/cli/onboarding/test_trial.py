@@ -96,6 +96,7 @@ def test_update_replaces_a_check_that_fails_its_trial_and_keeps_the_users_settin
     assert "at_once = 3  # mine" in file.read_text()
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("ending", [signal.SIGINT, pytest.param(signal.SIGKILL, marks=pytest.mark.matrix)])
 def test_an_interrupted_trial_leaves_nothing_behind(variables, github, tmp_path, ending):
     setup = f"trap '' TERM; read answer; sleep 600 & echo $! > {tmp_path}/pid; wait"
@@ -135,6 +136,7 @@ def ci_that_leaves_a_trace(folder):
     return workflow(f"touch {folder}/ran", "sh rspec")
 
 
+@pytest.mark.matrix
 def test_an_interrupt_shows_the_best_recipe_and_its_diagnosis(variables, github, tmp_path):
     github.commit("main", SHOP | {"Makefile": "test:\n\techo no printer; false\n"})
     (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\ntouch {tmp_path}/asked; sleep 600")

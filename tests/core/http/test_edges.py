@@ -233,6 +233,7 @@ async def test_a_long_download_goes_on_while_its_client_reads(monkeypatch):
     await serving
 
 
+@pytest.mark.matrix
 @on_sqlite
 async def test_slow_clients_are_dropped_and_patient_ones_are_not(post: Post, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(postroom.server.serve, "PATIENCE", 3)

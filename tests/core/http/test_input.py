@@ -4,6 +4,8 @@ import json
 import random
 import re
 
+import pytest
+
 from core.http.support import TODO, call_tool
 from engines import on_sqlite
 from postroom.core.auth.model import Caller
@@ -87,6 +89,7 @@ async def test_a_stored_time_beyond_the_calendar_is_readable(post, anna):
     await assert_readable(anna, [created.todo.id])
 
 
+@pytest.mark.matrix
 async def test_whatever_is_accepted_can_be_listed_and_shown(anna):
     rng = random.Random(1)
     texts = ["x", "", " ", "é😀", "\0", "\ud800", "\\u0000", "<b>{{%s'\"", "\u202e\x85", "x" * 500, "a/b", "[NaN]"]

@@ -4,6 +4,8 @@ import json
 import random
 import socket
 
+import pytest
+
 from core.http.support import TODO, call_tool
 from engines import on_sqlite
 from postroom.core import text
@@ -45,6 +47,7 @@ async def test_json_inside_a_tool_argument_is_limited_too(anna):
     assert "more than 600,000" in answer.text
 
 
+@pytest.mark.matrix
 @on_sqlite
 async def test_the_largest_legitimate_requests_are_served(anna):
     for payload in ([0] * (2**19 - 1), "é" * (2**19 - 1), "," * (2**20 - 2)):
@@ -82,6 +85,7 @@ async def test_form_fields_are_limited(anna):
     assert answer.status_code == 413
 
 
+@pytest.mark.matrix
 def test_headers_are_limited(tmp_path):
     with serve(tmp_path):
         for size, status in ((60_000, b" 200 "), (70_000, b" 400 ")):

@@ -101,6 +101,7 @@ def test_a_failed_fixture_of_a_class_leaves_the_run_incomplete(project):
     assert not result.is_runner_alone
 
 
+@pytest.mark.matrix
 def test_a_runner_that_a_test_starts_is_left_alone(project):
     outer = """
 import pytest, subprocess, sys
@@ -146,6 +147,7 @@ def test_behind_a_cleared_environment_only_the_exit_code_counts(project):
     assert result.report is None
 
 
+@pytest.mark.matrix
 def test_a_test_that_fails_only_when_watched_is_flaky(project):
     test = "import os\ndef test_a(): assert not os.environ.get('NODE_OPTIONS'), os.environ['NODE_OPTIONS']"
     project.write({"test_cart.py": test})

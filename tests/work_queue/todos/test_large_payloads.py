@@ -1,5 +1,7 @@
 """Batches of todos end at their bytes, long before their rows."""
 
+import pytest
+
 from engines import on_sqlite
 from postroom.queue.todos.store import TodoStore
 
@@ -29,6 +31,7 @@ async def test_delays_end_in_batches(post, anna):
     assert await database.transaction(end_delays) == [FIT, 2, 0]
 
 
+@pytest.mark.matrix
 @on_sqlite
 async def test_one_tick_ends_the_delays_of_all_batches(post, anna):
     await create_large(anna, delay_s=3600)
