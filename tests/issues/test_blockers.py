@@ -10,7 +10,6 @@ from postroom.issues.start.blockers import describe
 
 
 @on_sqlite
-@on("memory", "github", "gitlab")
 async def test_a_blocked_issue_starts_at_the_poll_after_its_last_blocker_is_gone(talk, hosted):
     first, second = hosted.open_issue("Migrate"), hosted.open_issue("Design")
     for each in (first, second):

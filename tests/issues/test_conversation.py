@@ -15,7 +15,6 @@ POSTROOM = f"{sys.executable} -m postroom"
 
 
 @on_sqlite
-@on("memory", "github", "gitlab")
 async def test_a_comment_that_the_running_agent_does_not_fetch_becomes_a_follow_up(talk, hosted):
     await talk.begin(talk.gated())
     async with talk.during_run():

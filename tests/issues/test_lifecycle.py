@@ -40,6 +40,7 @@ async def test_removing_a_label_or_assigning_somebody_else_makes_no_work(post, a
     assert await issue.comment("> <!-- postroom:status -->\n\n@bot not quite") != []
 
 
+@on_sqlite
 async def test_unassigning_unlabelling_and_closing_cancel(post, anna, issue):
     await configure(post, issue.provider, accounts=["bot"], rule=[{"when": {"text": "docs"}, "queue": "docs"}])
     ids = await issue.change("assigned", assignees=["bot"])

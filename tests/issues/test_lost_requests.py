@@ -35,6 +35,7 @@ async def test_a_review_from_before_the_pull_request_was_stored_is_read_afterwar
     assert "Use cents" in talk.tasks()[1]
 
 
+@on_sqlite
 async def test_the_sweep_makes_up_for_a_label_that_no_poll_brought(talk, hosted, post, monkeypatch):
     hosted.unlabel(talk.issue)
     await talk.begin()

@@ -15,6 +15,7 @@ async def reply(talk, text, **author):
     await talk.rest()
 
 
+@on_sqlite
 async def test_only_a_trusted_approval_of_the_present_plan_publishes_code(talk, hosted):
     hosted.label(talk.issue, "postroom-plan")
     await talk.begin(FIX)

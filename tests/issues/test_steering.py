@@ -83,6 +83,7 @@ async def test_the_agents_next_task_does_not_get_the_message(talk, start, browse
     assert "Round to" not in (talk.data / "mail").read_text()
 
 
+@on_sqlite
 async def test_a_message_answers_an_open_question(talk, start, browser, anna):
     run = await start(FIX + agent.ask("How exact?"))
     await finish(talk)

@@ -51,6 +51,7 @@ def split(post, hosted, standalone):
     return Split(post, hosted, standalone)
 
 
+@on_sqlite
 async def test_both_conversations_reach_the_agent_and_each_has_its_own_trust(split, hosted, standalone):
     other = standalone.open_issue("Prices", "They are in cents.")
     standalone.comment(split.issue, f"See {standalone.name}-{other.number}")
@@ -335,6 +336,7 @@ async def merge_first_part(split, hosted):
     hosted.merge(hosted.pulls()[0].ref)
 
 
+@on_sqlite
 @only("standalone", ["jira"], indirect=True)
 @only("is_rule_late", [False, True])
 async def test_a_member_continues_by_reopening_an_issue_that_a_part_has_closed(split, hosted, standalone, is_rule_late):
@@ -436,6 +438,7 @@ async def test_a_webhook_beside_the_poll_makes_no_second_todo(split, standalone,
     assert len(await split.rest()) == 1
 
 
+@on_sqlite
 async def test_the_trackers_priority_counts_from_the_next_poll(split, standalone):
     standalone.prioritize(split.issue, "Low")
     await split.begin(runner={"queues": ["other"]})

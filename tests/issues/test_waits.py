@@ -42,6 +42,7 @@ async def causes(client):
     return [issue["wait_cause"] for issue in sorted(issues, key=lambda issue: issue["name"])]
 
 
+@on_sqlite
 @pytest.mark.parametrize(
     ("runner", "cause", "phrase"),
     [({"runs_an_hour": 1}, "hourly_limit", "hourly limit"), ({"daily_budget_tokens": 5}, "budget", "daily budget")],

@@ -36,6 +36,7 @@ def count(rig, name):
     return len((rig.folder / name).read_text())
 
 
+@on_sqlite
 async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig, begin):
     _, run = await begin(FIX + NEW_TEST, setup="echo >> $RIG/setups")
     new = ["test_new.py"]

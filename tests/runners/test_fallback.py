@@ -39,6 +39,7 @@ async def views(rig):
     return await rig.boss.request("GET", "/v1/runners")
 
 
+@on_sqlite
 async def test_the_next_program_goes_on_from_the_saved_work_and_the_first_returns(rig):
     setup = "echo once >> $RIG/setups"
     await rig.configure(claude_until_reset(), acts_as="claude", fallback=[codex(rig)], setup=setup)

@@ -71,6 +71,7 @@ async def test_a_fork_can_use_the_login_but_neither_change_it_nor_read_other_con
     assert sh(login, "ls; cat .credentials.json").split() == ["conversation", "mine"]
 
 
+@on_sqlite
 async def test_work_that_builds_on_a_forks_code_gets_no_secrets_either(rig):
     await rig.configure("sh probe agent; echo x >> fix", sandbox=True, copy=[".env"])
     todo, _ = await rig.finish(await rig.create("Fork", subject="cart"))

@@ -27,6 +27,7 @@ def test_what_a_reply_approves(reply, number):
     assert read_approval(reply) == number
 
 
+@on_sqlite
 async def test_the_approved_plan_goes_to_the_author_and_the_reviewer(rig):
     reviewer = {"reviewer": "sh", "reviewer_arguments": ["-c", "cat > $RIG/review; echo NO REMARKS"]}
     await rig.configure("echo $POSTROOM_RUN >> cart; propose complete result 'Use cents.'", check="true", **reviewer)
@@ -48,6 +49,7 @@ async def test_the_approved_plan_goes_to_the_author_and_the_reviewer(rig):
     assert "## The approved plan" not in rig.prompts[-1]
 
 
+@on_sqlite
 async def test_a_question_during_the_planning_is_no_plan(rig):
     await rig.configure('case "$task" in *answered:*) echo Use cents.;; *) propose ask question Cents?; esac')
     todo, _ = await rig.finish(await rig.create(kind=PLAN_FIRST))

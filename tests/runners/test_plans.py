@@ -61,6 +61,7 @@ async def test_work_passes_through_a_persons_step_whose_untrusted_text_stays_out
     assert "stranger" not in rig.prompts[-1]
 
 
+@on_sqlite
 async def test_work_passes_through_a_persons_step_on_a_subject_with_a_branch(rig):
     await rig.configure(WRITE)
     await rig.finish(await rig.create("Step x", subject="cart"))

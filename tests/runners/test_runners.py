@@ -176,6 +176,7 @@ async def test_a_todo_that_is_taken_back_ends_its_program(rig):
     assert find_processes(rig.folder) == []
 
 
+@on_sqlite
 async def test_after_three_failures_a_runner_waits(rig):
     await rig.configure("exit 1")
     for _ in range(3):

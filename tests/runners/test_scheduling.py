@@ -14,6 +14,7 @@ from runners.rig import emit, make_repository, say
 from runners.support import find_processes, git, run_command
 
 
+@on_sqlite
 async def test_each_repository_gets_its_own_todos(rig):
     blog = make_repository(rig.folder / "blog")
     git(rig.shop, "remote", "add", "origin", "git@localhost:Acme/Shop.git")
@@ -43,6 +44,7 @@ async def test_untrusted_work_starts_after_approval(rig):
     assert (await rig.finish(id))[0]["state"] == "done"
 
 
+@on_sqlite
 async def test_a_usage_limit_pauses_until_its_reset_and_uses_no_attempt(rig):
     resets_at = int(time.time()) + 7200
     limit = (

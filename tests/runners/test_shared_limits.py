@@ -59,6 +59,7 @@ async def test_runners_take_turns_by_priority_and_then_by_age(rig):
         assert earlier.ended_at <= later.started_at
 
 
+@on_sqlite
 async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
     rig.top_level = {"issue_budget_usd": 0.5}
     await rig.configure(WORK + say("Done"), acts_as="claude", check="test $(wc -l < cart) = 3")

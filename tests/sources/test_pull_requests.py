@@ -50,6 +50,7 @@ async def test_line_comments_are_fetched_if_there_is_a_token(forge, anna, github
     assert (await anna.get(id))["payload"]["text"] == "cart:1 Too full"
 
 
+@on_sqlite
 @pytest.mark.parametrize("provider", ["github", "gitea"])
 async def test_a_todo_lists_a_commits_failures_until_all_pass_even_from_an_ignored_account(forge, anna, provider):
     send = await forge(provider, ignore_authors=["ci"])

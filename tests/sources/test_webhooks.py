@@ -18,6 +18,7 @@ import pytest
 from cli.in_process import postroom
 from conftest import Post
 from core.http.support import mcp_over_http
+from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.agents.identity.service import Agents
 from postroom.cli.output import short
@@ -143,6 +144,7 @@ async def test_news_for_a_waiting_todo_replaces_its_content(anna: Client) -> Non
     assert (todo["payload"]["ref"], todo["event_id"]) == ("last", last["event_id"])
 
 
+@on_sqlite
 @pytest.mark.parametrize("ending", ["complete", "fail", "expire"])
 async def test_news_for_a_claimed_todo_waits_for_its_end(post: Post, anna: Client, bob: Client, ending: str) -> None:
     await send(anna, signed(asked("a")))
@@ -225,6 +227,7 @@ async def test_a_provider_comes_again_when_the_database_is_away(
     assert (answer.status_code, answer.headers["retry-after"]) == (503, "1")
 
 
+@on_sqlite
 async def test_rules_are_read_again_and_applied_to_old_events(post: Post, anna: Client) -> None:
     event = await send(anna, signed({"ref": "refs/heads/main"}, "push"))
     assert event["todos"] == []

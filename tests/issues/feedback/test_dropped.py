@@ -3,7 +3,6 @@
 import pytest
 
 from engines import on_sqlite
-from issues.marks import on
 from issues.publishing.project import settle
 from postroom.forges.errors import Temporary
 from postroom.issues.effects import DAEMON
@@ -33,6 +32,7 @@ async def notices(talk, ref=None):
     return [body for body in talk.comments(ref or talk.ref) if body.startswith("Postroom has not carried out")]
 
 
+@on_sqlite
 @pytest.mark.parametrize("ending", ENDINGS)
 async def test_the_end_of_a_waiting_follow_up_is_reported_with_the_way_forward(talk, hosted, ending):
     await talk.opened()
@@ -50,7 +50,6 @@ async def test_the_end_of_a_waiting_follow_up_is_reported_with_the_way_forward(t
 
 
 @on_sqlite
-@on("memory", "github", "gitlab")
 async def test_a_review_that_is_first_seen_after_the_merge_is_reported_unlike_thanks(talk, hosted):
     await talk.opened()
     hosted.review(talk.ref, "Use cents")

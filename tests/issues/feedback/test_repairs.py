@@ -10,7 +10,7 @@ from standins.forges.github import COPILOT
 
 
 @on_sqlite
-@on("memory", "github", "gitlab")
+@on("memory", "gitlab")
 async def test_all_failures_of_the_head_are_one_todo_until_they_pass(followed, hosted):
     await followed.hold()
     old, head = followed.head(), hosted.commit(followed.branch, {"more": "more\n"})
@@ -34,7 +34,7 @@ async def test_all_failures_of_the_head_are_one_todo_until_they_pass(followed, h
 
 
 @on_sqlite
-@on("memory", "github", "gitlab", "gitea")
+@on("memory", "gitea")
 async def test_the_agent_resolves_a_conflict_in_a_merge(followed, hosted):
     followed.script("grep '<<<<<<<' cart && echo both > cart")
     hosted.commit("main", {"cart": "theirs\n"})

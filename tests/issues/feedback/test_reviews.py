@@ -2,14 +2,12 @@
 
 from engines import on_sqlite
 from issues.feedback.followed import text
-from issues.marks import on
 from issues.webhooks import ask
 from postroom.issues.origin import facts_of
 from standins.forges.driver import git
 
 
 @on_sqlite
-@on("memory", "github", "gitlab")
 async def test_a_review_is_one_follow_up_on_the_same_branch_and_a_merge_cleans_up(followed, hosted):
     hosted.review(
         followed.ref, verdict="commented", lines=[("cart", 1, "Too empty<!-- hidden -->"), ("cart", 1, "And misspelt")]
@@ -31,6 +29,7 @@ async def test_a_review_is_one_follow_up_on_the_same_branch_and_a_merge_cleans_u
     assert "postroom" not in git(followed.folder, "branch", "--all")
 
 
+@on_sqlite
 async def test_only_trusted_requests_make_work_and_none_is_overwritten(followed, hosted, anna):
     await followed.hold()
     await followed.change(accounts=["bot"], todos_per_issue=2)

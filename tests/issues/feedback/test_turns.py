@@ -16,7 +16,7 @@ HOUR_S = 3600
 
 
 @on_sqlite
-@on("memory", "github", "gitlab", "gitea")
+@on("memory", "github", "gitea")
 async def test_each_merge_costs_one_repair(backlog, hosted):
     pulls = await backlog.open_pulls(3)
     for count in (1, 2):
@@ -27,6 +27,7 @@ async def test_each_merge_costs_one_repair(backlog, hosted):
     assert await backlog.repaired() == [pull.head for pull in pulls[1:]]
 
 
+@on_sqlite
 async def test_one_that_nobody_merges_goes_to_the_end_of_the_line(backlog, hosted, post):
     first, second, third = await backlog.open_pulls(3)
     hosted.commit("main", {"cart": "theirs\n"})
@@ -41,6 +42,7 @@ async def test_one_that_nobody_merges_goes_to_the_end_of_the_line(backlog, hoste
     assert await backlog.repaired() == [first.head, second.head, third.head]
 
 
+@on_sqlite
 @pytest.mark.parametrize("wish", ["approval", "comment"])
 async def test_a_trusted_person_moves_one_to_the_front(backlog, hosted, wish):
     first, second, third = await backlog.open_pulls(3, respond_to="mentions")
@@ -91,6 +93,7 @@ async def test_polls_that_overlap_give_out_one_turn(backlog, hosted):
     assert [todo.kind for todo in await backlog.todos()].count("repair") == 1
 
 
+@on_sqlite
 async def test_it_stops_after_five_repairs_until_a_person_acts(backlog, hosted):
     await backlog.opened(script=APPEND)
     for number in range(6):

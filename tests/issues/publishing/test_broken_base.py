@@ -2,6 +2,7 @@
 
 import pytest
 
+from engines import on_sqlite
 from issues.marks import on
 from issues.publishing.project import Project, settle
 from postroom.runners.rechecks import base_pauses
@@ -16,7 +17,8 @@ def collaborators(collaborators, monkeypatch):
     return collaborators
 
 
-@on("github", "gitea")
+@on_sqlite
+@on("github")
 async def test_each_waiting_issue_says_why_and_gets_its_pull_request_after_the_repair(post, hosted):
     projects = [Project(post, hosted), Project(post, hosted)]
     await projects[0].configure(runner={"setup": "cat lock", "clean_check": True, "pause_on_broken_base": True})

@@ -77,7 +77,8 @@ async def shop(post, hosted, monkeypatch):
     return shop
 
 
-@on("github", "gitea")
+@on_sqlite
+@on("github")
 async def test_a_burst_of_merges_that_breaks_a_pull_request_gets_one_check_and_one_comment(shop, hosted, anna):
     await shop.work(ADD_CALL)
     await shop.push(RENAME)

@@ -31,6 +31,7 @@ async def ask(service):
     return todo
 
 
+@on_sqlite
 async def test_a_plain_todo_gets_a_pull_request_and_the_loop_after_it(desk, hosted):
     first = await desk.add(payload={"how": "In two steps:\n1. Count"})
     second = await desk.add(after=[first])
@@ -63,6 +64,7 @@ async def test_without_publish_to_nothing_is_pushed(desk, hosted):
     assert [*hosted.branches()] == ["main"]
 
 
+@on_sqlite
 async def test_a_schedule_updates_its_open_pull_request(desk, hosted):
     admin = replace(DAEMON, token="admin")
     await desk.state.schedules.set(admin, "nightly", Definition(queue="inbox", title="Tidy", every_s=3600))

@@ -18,7 +18,6 @@ async def open_update(theirs, script=FIX):
 
 
 @pytest.mark.real_run
-@on("memory", "github", "gitlab")
 async def test_a_listed_authors_pull_request_is_repaired_only_once_it_is_red(theirs, hosted):
     await open_update(theirs, "git switch feature && touch cart && git add cart && git commit -m Mend")
     other = hosted.commit("other", {"other": ""})

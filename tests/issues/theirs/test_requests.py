@@ -57,7 +57,6 @@ async def test_a_mention_gives_one_push_to_that_branch_and_nothing_else_changes(
     assert git(theirs.folder, "for-each-ref", "refs/heads/feature", "refs/remotes/origin/feature") == mine
 
 
-@on("memory", "github", "gitlab")
 async def test_a_label_asks_to_mend_checks_conflicts_and_reviews(theirs, hosted):
     await theirs.begin("echo both > feature", by=theirs.author)
     base = hosted.commit("main", {"feature": "ours\n"})

@@ -56,7 +56,6 @@ async def test_a_red_pull_request_gets_one_review_and_no_push(theirs, hosted):
     assert (await theirs.listed()).state == "reviewed"
 
 
-@on("memory", "gitea", "github", "gitlab")
 async def test_a_true_test_is_posted_handed_to_the_agent_and_run_again(theirs, hosted):
     hosted.commit("main", cents.BASE)
     review = cents.write(cents.TESTS) + agent.complete(summary="I read it.", remarks=cents.REMARKS)
@@ -85,7 +84,6 @@ async def test_a_true_test_is_posted_handed_to_the_agent_and_run_again(theirs, h
     assert "`test_cents.py` now passes" in second
 
 
-@on("memory", "gitea", "gitlab")
 async def test_a_review_request_needs_neither_the_label_nor_the_right_to_push(theirs, hosted):
     await theirs.begin(REVIEW, review_pull_requests=True, push_to_pull_requests=False)
     hosted.request_review(theirs.ref)

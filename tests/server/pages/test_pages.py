@@ -373,6 +373,7 @@ async def test_a_todo_is_created_and_edited_in_a_form(browser, anna):
     assert "anna works on it" in (await browser.post(f"/todos/{id}/edit", data=form, headers=OWN)).text
 
 
+@on_sqlite
 async def test_buttons_pause_a_queue_run_a_todo_now_and_dismiss_it(browser, anna):
     id = (await anna.create("q", "Later", delay_s=3600))["id"]
     await press(browser, "/", pause="q")

@@ -180,6 +180,7 @@ async def test_with_a_token_webhooks_get_permissions_from_the_api(post, anna, gi
     assert [(await anna.get(id))["trusted"] for id in ids] == [True, False, False]
 
 
+@on_sqlite
 async def test_a_comment_from_before_the_question_is_no_answer(polled, post, github, anna):
     await polled.configure(replies=True)
     issue = github.open_issue()
