@@ -82,9 +82,10 @@ class TodoStore:
     async def try_insert(self, drafts: Sequence[Draft]) -> list[Created]:
         """Create todos with one cheap statement, outside a transaction. Store none if any needs `create`."""
         todos, rows = {}, []
+        repository = drafts[0].repository if drafts else None
         for draft in drafts:
             new = draft.todo
-            if new.idempotency_key or new.subject or new.follows:
+            if new.idempotency_key or new.subject or new.follows or draft.repository != repository:
                 return []
             todo = draft.as_plain_todo()
             todos[todo.id] = todo
@@ -93,11 +94,10 @@ class TodoStore:
                 "event_id": todo.event_id, "payload": todo.payload, "priority": todo.priority,
                 "assignee": todo.assignee, "max_attempts": new.max_attempts, "delay_s": new.delay_s,
                 "available_at": new.available_at, "trusted": todo.trusted, "created_by": todo.created_by,
-                "repository": todo.repository,
             })  # fmt: skip
         try:
             name, values = ("insert_one", rows[0]) if len(rows) == 1 else ("insert", {"rows": rows})
-            decided = await self.db.run(f"todos.{name}", **values)
+            decided = await self.db.run(f"todos.{name}", repository=repository, **values)
         except UniqueViolation:
             return []
         for id, max_attempts, available_at, now in decided:
