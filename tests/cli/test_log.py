@@ -19,10 +19,10 @@ async def test_the_log_can_be_json_lines(tmp_path: Path, capfd: pytest.CaptureFi
 
     with serve(tmp_path, POSTROOM_LOG="json"):
         postroom(tmp_path, "status")
-        apsw.Connection(str(tmp_path / "postroom.db")).execute("drop table notices")
+        apsw.Connection(str(tmp_path / "postroom.db")).execute("drop table wakes")
         await until(has_traceback)
     first, *_, last = map(json.loads, "".join(log).splitlines())
     assert first["level"] == "info"
     assert first["message"][:16] == "Postroom listens"
     assert last["level"] == "error"
-    assert last["traceback"].splitlines()[-1] == "apsw.SQLError: no such table: notices"
+    assert last["traceback"].splitlines()[-1] == "apsw.SQLError: no such table: wakes"

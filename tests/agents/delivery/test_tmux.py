@@ -45,6 +45,10 @@ COMMANDS = [
 ]
 
 
+def pasted(due):
+    return plain(due, needs_ack=True)
+
+
 @pytest.fixture
 def adapter(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Tmux:
     monkeypatch.setattr(tmux, "ENTER_LINE_S", 0.0002)
@@ -118,7 +122,7 @@ async def test_each_message_is_sent_once_and_whole(
         assert not await adapter.find(agent, due)
         await adapter.deliver(agent, due)
         assert await adapter.find(agent, due)
-    assert terminal.facts("sent") == list(map(plain, messages))
+    assert terminal.facts("sent") == list(map(pasted, messages))
     assert not terminal.facts("control") + terminal.facts("too_soon")
     assert not terminal.tmux("list-buffers")
 
@@ -154,7 +158,7 @@ async def test_an_agent_that_cannot_take_a_message_is_left_alone(
     await do(end)
     await free(adapter, agent)
     await adapter.deliver(agent, message())
-    assert terminal.facts("sent") == [plain(message())]
+    assert terminal.facts("sent") == [pasted(message())]
     assert not terminal.facts("answered")
 
 
@@ -219,7 +223,7 @@ async def test_a_shell_gets_nothing(terminal: Terminal, adapter: Tmux) -> None:
     terminal.type(terminal.command, "Enter")
     await free(adapter, agent)
     await adapter.deliver(agent, message())
-    assert terminal.facts("sent") == [plain(message())]
+    assert terminal.facts("sent") == [pasted(message())]
 
 
 @pytest.mark.parametrize(
@@ -298,7 +302,7 @@ async def test_a_write_that_was_interrupted_is_completed(
     if not was_pasted:
         await free(adapter, agent, due)
         await adapter.deliver(agent, due)
-    assert terminal.facts("sent") == [plain(due)]
+    assert terminal.facts("sent") == [pasted(due)]
     assert await adapter.find(agent, due)
 
 
@@ -356,7 +360,7 @@ async def test_what_happens_between_paste_and_enter(
         assert await adapter.find(agent, message()) == (case != "the agent ends")
         if case == "the agent ends":
             await adapter.deliver(agent, message())
-    assert terminal.facts("sent") == [plain(message())]
+    assert terminal.facts("sent") == [pasted(message())]
     assert not terminal.facts("answered")
 
 
@@ -375,7 +379,7 @@ async def test_a_message_whose_enter_is_read_late_never_counts_as_failed(
     await terminal.order(deaf=False)
     await free(adapter, agent)
     assert await adapter.find(agent, message())
-    assert terminal.facts("sent") == [plain(message())]
+    assert terminal.facts("sent") == [pasted(message())]
 
 
 @pytest.mark.parametrize("step", ["pasted", "sent"])
@@ -408,7 +412,7 @@ async def test_enter_waits_for_the_end_of_copy_mode(
     around()
     terminal.tmux("copy-mode", "-q", "-t", "%0")
     await delivering
-    assert terminal.facts("sent") == [plain(message())]
+    assert terminal.facts("sent") == [pasted(message())]
 
 
 @also_simulated
@@ -435,7 +439,7 @@ async def test_writers_do_not_mix(terminal: Terminal, adapter: Tmux) -> None:
                 await asyncio.sleep(0.05)
 
     await asyncio.gather(*map(write, messages))
-    assert sorted(terminal.facts("sent")) == list(map(plain, messages))
+    assert sorted(terminal.facts("sent")) == list(map(pasted, messages))
 
 
 @also_simulated
@@ -467,9 +471,9 @@ async def test_a_writer_does_not_take_the_next_paste_for_its_own(
     with pytest.raises(RuntimeError, match="killed"):
         await adapter.deliver(agent, second)
     await delivering
-    assert terminal.facts("sent") == [plain(first)]
+    assert terminal.facts("sent") == [pasted(first)]
     await adapter.deliver(agent, second)
-    assert terminal.facts("sent") == [plain(first), plain(second)]
+    assert terminal.facts("sent") == [pasted(first), pasted(second)]
 
 
 async def test_a_server_that_hangs_holds_nobody_up(
@@ -626,7 +630,7 @@ async def test_enter_does_not_answer_a_dialog_that_opens_after_the_paste(termina
         await adapter.find(agent, message())
     await terminal.order(dialog=False)
     assert await adapter.find(agent, message())
-    assert terminal.facts("sent") == [plain(message())]
+    assert terminal.facts("sent") == [pasted(message())]
     assert not terminal.facts("answered")
 
 
