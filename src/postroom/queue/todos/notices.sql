@@ -49,6 +49,7 @@ select * from (
     select 'ended', created_by, cast(claimed_at as text), id, queue, title, owner, case when state <> 'done' then coalesce(note, '') end
     from {notices.changed} and coalesce(reason, state) in ('done', 'exhausted', 'refused') and owner <> created_by and case
       when assignee is null then created_by in {notices.readers}
+        and created_by not in (select agent from subscriptions where kind = 'channel' and topic = 'dead-letters')
       when state = 'done' and linked and created_by in {notices.woken} then not exists (  -- its own step gets the result
         select 1 from dependencies
         where after_id = todos.id and todos.created_by = (
