@@ -1,5 +1,6 @@
 """Sends and withdraws the notices that `decide.py` asks for."""
 
+import asyncio
 from contextlib import suppress
 from functools import partial
 
@@ -21,9 +22,15 @@ class Waker:
     def __init__(self, db: Database) -> None:
         self._db = db
         self._store = WakeStore(db)
+        self._lock = asyncio.Lock()
+        """Keeps a round with an older snapshot from acting after a newer one. Each statement in it has a deadline."""
 
     async def reconcile(self) -> None:
         """Make the notices agree with the state."""
+        async with self._lock:
+            await self._reconcile()
+
+    async def _reconcile(self) -> None:
         while True:
             decision = decide(await self._store.load())
             for wake, state in decision.changes:
