@@ -47,7 +47,7 @@ class Floor(System):
             self.cursors.append(connection.cursor(binary=True))
 
     async def run(self, cursor: Any, name: str, **values: Any) -> list[Any]:
-        await cursor.execute(self.statements[f"todos.{name}"], bind(values, 0), prepare=True)
+        await cursor.execute(self.statements[f"todos.{name}"], bind({"repository": None, **values}, 0), prepare=True)
         return await cursor.fetchall()
 
     async def create(self, caller: int) -> None:

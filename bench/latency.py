@@ -116,7 +116,7 @@ async def measure_next_turn(boss: Client, opencode: FakeOpencode) -> None:
 
 async def measure_notices(boss: Client, name: str, place: str, count: Callable[[], int]) -> None:
     """Measure how soon an idle agent learns of a webhook."""
-    robin = {"name": "robin", "place": place, "queues": ["inbox"], "replace": True}
+    robin = {"name": "robin", "place": place, "queues": ["inbox"], "replace": True, "has_tools": True}
     await boss.request("POST", "/v1/agents", robin)
     for _ in range(NOTICES):
         before = count()
