@@ -16,7 +16,7 @@ from postroom.core.db.postgres import SESSION, PostgreSQL
 from postroom.core.ids import new_id
 from postroom.worker.leases import BATCH
 
-UNSET = dict.fromkeys(("source", "event_id", "assignee", "max_attempts", "available_at"))
+UNSET = dict.fromkeys(("repository", "source", "event_id", "assignee", "max_attempts", "available_at"))
 ROW = {"queue": "q", "title": "job", "kind": "", "priority": 0, "delay_s": 0, "trusted": True, "created_by": "bench"}
 PAYLOAD_COLUMN = 6
 
@@ -47,14 +47,14 @@ class Floor(System):
             self.cursors.append(connection.cursor(binary=True))
 
     async def run(self, cursor: Any, name: str, **values: Any) -> list[Any]:
-        await cursor.execute(self.statements[f"todos.{name}"], bind({"repository": None, **values}, 0), prepare=True)
+        await cursor.execute(self.statements[f"todos.{name}"], bind(values, 0), prepare=True)
         return await cursor.fetchall()
 
     async def create(self, caller: int) -> None:
         await self.run(self.cursors[0], "insert_one", **UNSET, **row(payload(caller)))
 
     async def create_many(self, payloads: list[Payload]) -> None:
-        await self.run(self.cursors[0], "insert", rows=list(map(row, payloads)))
+        await self.run(self.cursors[0], "insert", repository=None, rows=list(map(row, payloads)))
 
     async def drain(self, jobs: Jobs) -> None:
         async def work(cursor: Any) -> None:
