@@ -18,7 +18,7 @@ RUN_REQUESTS = re.compile(
     r"GET /v1/((todos|messages)(/[^/]+)?|agents|queues|inbox|status|trace/[^/]+|events/[^/]+(/body)?)"
     r"|GET /v1/reservations|POST /v1/reservations(/release)?"
     r"|GET /v1/plans(/[^/]+)?|POST /v1/plans|POST /v1/runners/(verify|screenshot)"
-    r"|GET (/swarm/inbox|/metrics)"
+    r"|GET (/swarm/inbox|/metrics)|POST /v1/inbox/delivered"
     r"|POST (/mcp|/swarm/send|/v1/hooks/(mail|[^/]+/[^/]+)|/v1/messages(/[^/]+/(ack|cancel|retry))?)"
     r"|POST /v1/todos(/batch|/outcomes|/heartbeats|/[^/]+/(heartbeat|complete|fail|release|ask|cancel|retry))?"
 )
