@@ -82,6 +82,10 @@ class CheckResult:
     """Whether the hooks may have caused its failure, by measuring lines or by holding back an exit code."""
     listed: dict[str, list[str]] | None = None
     """By file, the function of each case that was only collected. None if its runners cannot list their tests."""
+    unfinished: list[str] = field(default_factory=list)
+    """The tests that were collected, and have no result."""
+    snapshots: list[str] | None = None
+    """The tracked files that a test runner has used as snapshots. None if nobody has looked."""
 
     @property
     def has_passed(self) -> bool:
