@@ -2,21 +2,16 @@
 
 import os
 import subprocess
-import sys
 
 import psutil
 import pytest
 
-from issues.feedback.waiting import wait_for
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.sandbox.model import Log
-from postroom.verify import alongside
 from postroom.verify.api import verify
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 from requirements import require
 from runners.repositories import sh
-from verify.cart import FIX, add_cart, add_test, statuses
 
 
 @pytest.fixture
@@ -128,28 +123,8 @@ def test_the_large_files_of_a_merge_are_fetched_with_the_forges_token(shop, tmp_
     assert report.has_passed
 
 
-def test_beside_a_slow_check_the_other_trees_run_in_a_second_workspace(shop, monkeypatch):
-    require("bwrap")
-    monkeypatch.setattr(alongside, "DELAY_S", 0)
-    monkeypatch.setattr(alongside, "MIN_IDLE_CORES", 0)
-    sh(shop, "git switch main")
-    add_cart(shop)
-    sh(shop, f"git switch -C fix; {FIX}{add_test('test_fix', 'assert cart.total == 2')}git commit -am fix")
-    steps = []
-
-    class SlowLog(Log):
-        def begin(self, step, script):
-            steps.append(step)
-            wait_for(lambda: len(list(shop.parent.glob("data/results/[0-9a-f]*"))) >= 3)
-
-    recipe = Recipe.of(Project(check=f"{sys.executable} -m pytest"))
-    report = verify(config_of(shop, sandbox=True), base="main", head="fix", recipe=recipe, log=SlowLog())
-    assert steps == ["check", "check on some tests of the base"]
-    assert statuses(report)["test_fix"] == "fails_without_fix"
-
-
 def test_a_test_that_hangs_without_its_fix_does_not_use_up_the_command_limit(shop, monkeypatch):
-    monkeypatch.setattr("postroom.verify.hangs.CHECK_MARGIN_S", 1)
+    monkeypatch.setattr("postroom.verify.hangs.MARGIN_S", 1)
     sh(shop, "commit tests/price 'grep 2 price || sleep 1000'")
     report = verify(config_of(shop), base="main", head="fix")
     assert report.has_passed

@@ -4,7 +4,7 @@ import pytest
 
 from postroom.git.repository import Git
 from postroom.verify.evidence.changes import Changes
-from postroom.verify.evidence.diff_findings import about_diff
+from postroom.verify.evidence.diff_findings import DiffReading, about_diff
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
 from runners.repositories import make_repository, sh
@@ -15,7 +15,7 @@ def test_files_are_sorted_by_their_paths(tmp_path):
     others = "latest.py contest.js .github/workflows/test.yml Makefile package.json ci/run.sh"
     sh(shop := make_repository(tmp_path), f"for f in {tests} {others}; do mkdir -p $(dirname $f); commit $f; done")
     changes = Changes.read(Git(shop), "release~", "main", recipe := Recipe.of(Project(check="./ci/run.sh")))
-    found = {each.kind: each.paths for each in about_diff(changes, recipe)}
+    found = {each.kind: each.paths for each in about_diff(changes, DiffReading(changes, recipe))}
     assert (set(changes.tests), found["ci"]) == (set(tests.split()), [".github/workflows/test.yml"])
     assert (found["check_configuration"], found["dependencies"]) == (
         ["Makefile", "ci/run.sh", "conftest.py"],
@@ -63,5 +63,6 @@ def test_an_edit_is_named_as_what_it_is(tmp_path, path, old, new, warnings):
         (tmp_path / path).write_text(text)
         sh(tmp_path, "git init -q; git add -A; git commit -qm edit")
     recipe = Recipe.of(Project(check="true"))
-    findings = about_diff(Changes.read(Git(tmp_path), "HEAD~", "HEAD", recipe), recipe)
+    changes = Changes.read(Git(tmp_path), "HEAD~", "HEAD", recipe)
+    findings = about_diff(changes, DiffReading(changes, recipe))
     assert {finding.kind: finding.names for finding in findings if finding.level == "warning"} == warnings

@@ -96,7 +96,8 @@ def test_old_failures_are_not_excused_if_more_than_the_test_runner_may_have_fail
         ("a", "a b", "new.py#", None, "unloaded_without_fix b"),
         ("a", "a b", "a b?", None, "unloaded_without_fix b"),
         ("a", "a b", "a! …", None, "fails_without_fix a, new_tests_unobserved b"),
-        ("a", "a :b :b", "a :b :b!", None, "new_tests_unobserved b"),
+        ("a", "a :b :b", "a :b :b!", None, "fails_without_fix b"),
+        ("a", "a :b :b-", "a :b :b!", None, "new_tests_unobserved b"),
         ("a old:x!", "a b old:x!", "a b old:x!", None, "passes_without_fix b"),
         ("a", "a b", 1, None, "new_tests_unobserved"),
         (0, 0, 0, None, "passes_without_fix"),
@@ -115,6 +116,8 @@ def test_the_new_tests_without_the_fix(base, head, mixed, alone, expected):
     [
         ("a", "a", "a", ""),
         ("a", "a", "a!", "old_tests_fail a"),
+        ("a a", "a a", "a a!", "old_tests_fail a"),
+        ("a[1] a[2]!", "a[1] a[2]!", "a[1]! a[2]!", "old_tests_still_fail a"),
         ("a b!", "a b", "a b!", "old_tests_still_fail b"),
         ("a b!", "a b!", "a b!", ""),
         (0, 0, 0, "old_tests_pass"),
@@ -125,6 +128,23 @@ def test_the_new_tests_without_the_fix(base, head, mixed, alone, expected):
 def test_the_old_tests_on_the_change(base, head, mixed, expected):
     comparison = replace(compare(base, head), with_old_tests=seen(mixed))
     assert brief(CheckFindings(comparison).previous_versions(["new.py"])) == expected
+
+
+@pytest.mark.parametrize(
+    ("base", "head", "is_inconclusive"),
+    [
+        (1, 1, True),
+        (0, 1, False),
+        ("a!", "a! b!", True),
+        ("x.py#", "a x.py# y.py#", True),
+        ("a b! c! d! e!", "a b! c! d! e! f!", True),
+        ("a b! c! d! e!", "a! b! c! d! e!", False),
+        ("a b!", "a b! c!", False),
+        ("a x.py#", "x.py# new.py#", False),
+    ],
+)
+def test_a_failure_says_nothing_if_the_base_is_as_broken(base, head, is_inconclusive):
+    assert compare(base, head).is_inconclusive is is_inconclusive
 
 
 def test_much_of_a_suite_is_not_excused_as_in_ci():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.verify.evidence.declarations import find_tests, has_lost_assertions
+from postroom.verify.evidence.declarations import find_tests, has_lost_assertions, only_adds_tests
 
 
 @pytest.mark.parametrize(
@@ -33,3 +33,32 @@ def test_an_example_in_a_string_or_a_comment_is_no_test(path, text):
 def test_a_body_ends_before_the_next_test():
     text = "describe('cart', () => {\n  it('adds', () => {\n    add()\n  })\n  it('empties', () => empty())\n})"
     assert find_tests(text, "cart.test.js") == {"adds": {(",()=>{", "add()", "})")}, "empties": {(",()=>empty())",)}}
+
+
+OLD_TESTS = {
+    "test_a.py": "from cart import total\nN = 1\nclass TestA:\n    @slow\n    def test_a(self):\n        total('a')\n",
+    "a.test.ts": "import { total } from './cart'\ndescribe('a', () => {\n  it('a', () => total('a'))\n})\n",
+}
+
+
+@pytest.mark.parametrize(
+    ("path", "old", "new", "expected"),
+    [
+        ("test_a.py", "N = 1\n", "N = 1  # one\n@slow\ndef test_b(): pass\n", True),
+        ("test_a.py", "    @slow\n", "    def test_b(self): pass\n    @slow\n", True),
+        ("test_a.py", "import total", "import fee, total\nimport pytest", True),
+        ("test_a.py", "    @slow\n", "    @slow\n    def test_b(self): pass\n", False),
+        ("test_a.py", "'a')\n", "'a')\nclass TestA:\n    def test_b(self): pass\n", False),
+        ("test_a.py", "'a')\n", "'a')\n    def test_a(self): pass\n", False),
+        ("test_a.py", "import total", "import fake as total", False),
+        ("test_a.py", "N = 1", "from fake import total\nN = 1", False),
+        ("test_a.py", "N = 1", "N = 2", False),
+        ("test_a.py", "'a'", "'a '", False),
+        ("a.test.ts", "\n})", "\n  it('b', () => {})\n})\ndescribe('c', () => {\n  it('c', () => {})\n})", True),
+        ("a.test.ts", "{ total }", "{ fee, total }", True),
+        ("a.test.ts", "\n})", "\n  beforeEach(() => {})\n})", False),
+        ("a.test.ts", "it('a'", "it('b'", False),
+    ],
+)
+def test_added_tests_are_told_from_any_edit_that_reaches_old_ones(path, old, new, expected):
+    assert only_adds_tests(path, OLD_TESTS[path], OLD_TESTS[path].replace(old, new)) is expected

@@ -86,8 +86,12 @@ def test_the_code_cannot_remove_or_skip_unchanged_tests_unnoticed(shop, starts):
     assert starts.read_text().split() == ["slow"]
 
 
-def test_a_changed_configuration_is_compared_with_the_whole_base(shop, starts):
-    assert statuses(check_change(shop, "touch pytest.ini", check=PYTEST))["test_slow"] == "as_on_base"
+def test_a_test_that_a_new_setting_leaves_out_is_found_without_the_whole_base(shop, starts):
+    (shop / "pytest.py").unlink()
+    commit(shop, test_tax="def test_tax(): pass\ndef test_fee(): pass\n")
+    report = check_change(shop, """printf '[pytest]\\naddopts = -k "not test_fee"' > pytest.ini""", check=PYTEST)
+    assert statuses(report)["test_fee"] == "gone"
+    assert starts.read_text().split() == ["slow"]
 
 
 def test_an_old_failure_costs_one_whole_run_of_each_side(shop, starts):

@@ -198,7 +198,7 @@ class Reproducer:
 
 
 def _hang_limit_s(usual: CheckResult) -> int:
-    return hang_limit_s(usual.command.duration_s, is_one_file=True)
+    return hang_limit_s(usual.command.duration_s)
 
 
 def _repeat_on_change(change: Side, attempt: Attempt) -> Outcome:

@@ -51,7 +51,7 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
     problems: list[PartResult] = []
     if is_guessed and checked.verification.failures:
         checked, problems = _sort_out_failures(checked, outcome, dialog)
-    report = checked.assessment.report()
+    report = checked.examine().report()
     if not report.has_passed:
         return Attempt(checked, report, problems)
     if is_guessed and (ignored := blindness.list_ignored_failures(checked, report)):

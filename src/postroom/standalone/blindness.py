@@ -16,7 +16,7 @@ _NEED_THE_CHANGE = ("fails_without_fix", "unloaded_without_fix", "old_tests_fail
 
 
 def list_changed_sources(checked: CheckedChange) -> list[str]:
-    return _only_sources(checked.assessment.changed_code, checked.verifier.recipe)
+    return _only_sources(checked.judge().changed_code, checked.verifier.recipe)
 
 
 def list_ignored_failures(checked: CheckedChange, report: ChangeReport) -> list[str]:

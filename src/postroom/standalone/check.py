@@ -34,8 +34,6 @@ from postroom.verify.recipe_sources import resolve_recipe
 from postroom.verify.report import ChangeReport
 
 MAX_WAIT_S = 4 * 3600
-_BASE_TROUBLE = ("base_fails", "base_unobserved")
-_BEYOND_OLD_FAILURES = ("new_failures", "different_failures", "rest_unobserved", "gone_tests", "skipped_tests")
 _FOR_BLIND_CHECK = (
     "add a test that calls the changed code, or give --check a command that runs the tests on this checkout's code, "
     "and exits with their result"
@@ -268,22 +266,9 @@ class BranchCheck:
 
 def require_verdict(report: ChangeReport, login_hint: str = "") -> None:
     """Raise CannotCheck if a failure says nothing about the change, as when the machine lacks the test runner."""
-    failures = [finding for finding in report.findings if finding.kind == "check_fails"]
-    failing_on_base = {finding.check for finding in report.findings if finding.kind in _BASE_TROUBLE}
-    with_tests = {test.check for test in report.tests if test.old != "still_fails"}
-    with_old_failures = {finding.check for finding in report.findings if finding.kind == "old_failures"}
-    with_more = {finding.check for finding in report.findings if finding.kind in _BEYOND_OLD_FAILURES}
-    with_tests -= with_old_failures - with_more  # they are too many to be excused
-    if failures and all(failure.check in failing_on_base - with_tests for failure in failures):
-        for finding in report.findings:
-            if finding.kind == "check_killed":
-                raise CannotCheck(finding.describe(), hint=_FOR_KILLED_CHECK)
-        if reason := next((failure.reason for failure in failures if failure.reason), ""):
-            raise CannotCheck(f"also on {report.base.name}, {reason}", hint=login_hint or _FOR_BROKEN_BASE)
-        raise CannotCheck(
-            f"the failing checks do not pass on {report.base.name} either, so the change cannot be judged",
-            hint=login_hint or _FOR_BROKEN_BASE,
-        )
+    if report.obstacle:
+        was_killed = any(finding.kind == "check_killed" for finding in report.findings)
+        raise CannotCheck(report.obstacle, hint=_FOR_KILLED_CHECK if was_killed else login_hint or _FOR_BROKEN_BASE)
 
 
 def _list_commands(recipe: Recipe) -> str:

@@ -18,7 +18,7 @@ from postroom.sandbox.model import Log
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.wrapper import SHARED_SOCKET
-from postroom.verify.change_check import ChangeToCheck, CheckedChange, CleanCheckout, check_change, merge_change
+from postroom.verify.change_check import ChangeToCheck, CheckedChange, check_change, merge_change
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base
 from postroom.verify.project import FILE, BrokenProject, Project
@@ -62,7 +62,7 @@ def verify(
     ) as checked:
         if unmet := checked.verification.unmet:
             raise Unavailable(unmet.reason)
-        return checked.assessment.report()
+        return checked.examine().report()
 
 
 @contextmanager
@@ -101,7 +101,7 @@ def open_change(
             change = merge_change(git, verifier.shell, commit, Base(base_commit, base), revision=base)
         else:
             change = ChangeToCheck(commit, fork)
-        checked = check_change(CleanCheckout(verifier), change)
+        checked = check_change(verifier, change)
         if checked.verification.failures:
             require_isolation(verifier)
         yield checked

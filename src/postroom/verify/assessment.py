@@ -1,30 +1,27 @@
-"""Turn the results of a commit's checks into a verdict, and the evidence for it."""
+"""The report: a pure function from all that was observed to a verdict, and the evidence for it."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
-from postroom.verify.ci_record import CiProofs
-from postroom.verify.coverage.lines import account_lines
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
-from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.diff_findings import about_diff
 from postroom.verify.evidence.files import FileEntry, account_test_files
+from postroom.verify.evidence.leftovers import about_leftovers
 from postroom.verify.evidence.line_findings import about_lines
-from postroom.verify.evidence.model import Base, Finding
-from postroom.verify.evidence.submodule_findings import about_submodules
-from postroom.verify.evidence.trees import Trees
-from postroom.verify.model import Verification
+from postroom.verify.evidence.model import Finding
+from postroom.verify.evidence.observations import Observations
 from postroom.verify.recipe import covers, is_checked
-from postroom.verify.report import ChangeReport, TestEntry
-from postroom.verify.verifier import Verifier
+from postroom.verify.report import ChangeReport, RunEntry, TestEntry
+from postroom.verify.runs import REASONS, FinishedRun, Run, Tree
 
 SHOWN_TAIL_LINES = 15
 MAX_EXPLAINED_FINDINGS = 50
 _MAY_NEED_FIX = ("fails_without_fix", "unloaded_without_fix", "new_tests_unobserved")
+_TOOLS_MAY_FIX = "the old code passes with the new dependencies and settings, which may be the fix"
 _EXPLAINED_KINDS = (
     "old_failures",
     "new_failures",
@@ -37,29 +34,36 @@ _EXPLAINED_KINDS = (
 
 
 class Assessment:
-    """The verdict on one commit. The base and the mixed trees are checked when an answer first needs them."""
+    """The verdict on one commit. `evidence` and `report` need the observations of the whole plan."""
 
-    def __init__(
-        self, verifier: Verifier, commit: str, head: Verification, *, base: Base, compare: bool, merge_of: str = ""
-    ) -> None:
-        """`head` is what `verifier` has found for the commit. Without `compare`, no other tree is checked.
-
-        If `commit` is the merge of a change into the tip `base`, then `merge_of` is that change's own commit.
-        """
-        self._base = base
-        self._merge_of = merge_of
-        self._verifier = verifier
-        self._head = head
-        changes = Changes.read(verifier.git, base.commit, commit, verifier.recipe)
-        needs_base = compare and bool(changes.all or head.failures)
-        self._changes = changes
-        self._is_compared = compare and bool(changes.all)
-        self._trees = Trees(verifier, changes, head, base=base if needs_base else None)
+    def __init__(self, seen: Observations, sanitize: Callable[[str], str] = str) -> None:
+        self._seen = seen
+        self._sanitize_text = sanitize
+        self._facts = seen.facts
+        self._recipe = seen.facts.recipe
+        self._changes = seen.facts.changes
+        self._head = seen.head
+        self._comparisons = list(seen.comparisons.values())
+        self._failed = seen.failed
+        self._is_compared = seen.facts.compare and bool(self._changes.all)
 
     @property
     def has_passed(self) -> bool:
         """Whether each check passes, apart from tests that fail on the base too."""
         return not self._failed
+
+    @property
+    def obstacle(self) -> str:
+        """Why the failures say nothing about the change, as when the machine lacks the test runner, or else ""."""
+        if not (self._failed and all(comparison.is_inconclusive for comparison in self._failed)):
+            return ""
+        base = self._facts.change.base.name
+        for finding in self._sanitize(self._check_findings):
+            if finding.kind == "check_killed":
+                return finding.describe()
+            if finding.kind == "check_fails" and finding.reason:
+                return f"also on {base}, {finding.reason}"
+        return f"the failing checks do not pass on {base} either, so the change cannot be judged"
 
     @property
     def has_new_failures(self) -> bool:
@@ -83,7 +87,7 @@ class Assessment:
     def base_refusals(self) -> list[str]:
         """Sentences about what the sandbox has refused on the base, which the change cannot have caused."""
         sentences = []
-        for comparison in self._trees.comparisons.values():
+        for comparison in self._comparisons:
             if comparison.base:
                 sentences += comparison.base.result.command.refusal.splitlines()
         return sentences
@@ -91,18 +95,18 @@ class Assessment:
     @property
     def has_setup_error(self) -> bool:
         """Whether setup has failed on one of the other trees that were checked so far."""
-        return self._trees.has_setup_error
+        return any(result.is_setup_error for result in self._seen.latest.values())
 
     @cached_property
     def changed_code(self) -> set[str]:
         """The changed files that are no tests. Empty if only comments, types or documentation have changed."""
-        return set(self._changes.code) if self._changes.has_fix() else set()
+        return set(self._changes.code) if self._facts.has_fix else set()
 
     def verdict(self) -> list[Finding]:
         """Return the findings that decide whether the commit passes. For a failure, these are all that there are."""
         if self.has_passed:
             return self._sanitize(self._check_findings)
-        findings = [*self._check_findings, *self._diff_findings]
+        findings = [*self._check_findings, *about_leftovers(self._seen, self._check_findings), *self._diff_findings]
         if self._is_compared:
             findings.append(Finding("not_examined"))
         return self._sanitize(findings)
@@ -116,14 +120,16 @@ class Assessment:
     def report(self) -> ChangeReport:
         """Return the evidence, with the status of each changed line, test and test file."""
         return ChangeReport(
-            commit=self._merge_of or self._changes.head,
-            base=self._base,
+            commit=self._facts.change.merge_of or self._changes.head,
+            base=self._facts.change.base,
             has_passed=self.has_passed,
             findings=self.evidence(),
             lines=self._lines,
             tests=[entry for comparison in self._comparisons for entry in self._list_tests(comparison)],
             test_files=self._test_files,
             explanation=self.explain_failures(),
+            obstacle=self.obstacle,
+            runs=self._list_runs(),
         )
 
     def explain_failures(self) -> str:
@@ -132,43 +138,41 @@ class Assessment:
         return "\n\n".join(explanations)
 
     @cached_property
-    def _failed(self) -> list[Comparison]:
-        comparisons = [self._trees.comparisons[name] for name in self._head.failures]
-        return [comparison for comparison in comparisons if not comparison.is_excused]
-
-    @property
-    def _comparisons(self) -> list[Comparison]:
-        """With all the trees that are worth checking."""
-        comparisons = self._trees.full_comparisons if self.has_passed else self._trees.comparisons
-        return list(comparisons.values())
-
-    @cached_property
     def _lines(self) -> list[FileLines]:
-        return account_lines(
-            self._verifier,
-            base=self._base.commit,
-            commit=self._changes.head,
-            head=self._trees.head,
-            numbered_as=self._merge_of,
-            measure=self.has_passed,
-            misnamed=self._changes.code,
-        )
+        return self._seen.survey_lines().account()
 
     @cached_property
     def _test_files(self) -> list[FileEntry]:
-        return account_test_files(self._changes, self._verifier.recipe, self._trees.head_tallies)
+        tallies = {comparison.check: comparison.head.tally for comparison in self._comparisons if comparison.head.tally}
+        return account_test_files(self._changes, self._recipe, tallies)
 
     @property
     def _not_run(self) -> set[str]:
-        if not self._trees.head_tallies:
+        if not self._facts.tallies:
             return set()
         paths = {file.path for file in self._test_files if file.status in ("not_run", "left_out")}
-        return {path for path in paths if is_checked(self._verifier.recipe, path)}  # the others have their own finding
+        return {path for path in paths if is_checked(self._recipe, path)}  # the others have their own finding
+
+    def _list_runs(self) -> list[RunEntry]:
+        first = FinishedRun(Run(Tree.CHANGE, dict.fromkeys(self._head.results, ())), self._facts.head.results)
+        entries = []
+        for run, results, error in [first, *self._seen.history]:
+            for name, files in run.only.items():
+                entry = RunEntry(
+                    check=self._sanitize_text(name),
+                    tree=run.tree,
+                    reason=REASONS[run.tree],
+                    files=list(files),
+                    outcome=error or self._sanitize_text(results[name].command.failure or "passed"),
+                    is_repeated=name in results and results[name].is_repeated,
+                )
+                entries.append(entry)
+        return entries
 
     def _list_tests(self, comparison: Comparison) -> list[TestEntry]:
         new = account_new_tests(comparison)
         old = account_old_tests(comparison)
-        redact = self._verifier.shell.redactor.text
+        redact = self._sanitize_text
         return [
             TestEntry(
                 check=comparison.check, file=test.file, name=redact(test.function), new=new.get(test), old=old.get(test)
@@ -177,59 +181,41 @@ class Assessment:
         ]
 
     @cached_property
-    def _check_findings(self) -> list[Finding]:
-        return self._about_checks(self._trees.comparisons.values())
-
-    @cached_property
     def _observed_findings(self) -> list[Finding]:
         if not (self._is_compared and self._head.results):
             return self._check_findings
-        line_findings = about_lines(self._lines)  # first, while the change is still checked out
-        return [*self._about_checks(self._comparisons), *self._about_tests(), *line_findings, *self._unseen]
+        findings = [*self._check_findings, *self._about_tests(), *about_lines(self._lines), *self._unseen]
+        return findings + about_leftovers(self._seen, findings)
 
     @cached_property
     def _diff_findings(self) -> list[Finding]:
         if not self._is_compared:
             return []
-        reported: set[str] = set()
+        reported = set(self._changes.tests_not("A")).difference(self._facts.old_paths)
         for comparison in self._comparisons:
             mixed = comparison.with_old_tests
             if comparison.head.tally and comparison.base_tally and mixed and mixed.tally:
                 unreported = self._changes.old_texts.keys() - comparison.base_tally.files - self._not_run
                 reported.update(self._covered(comparison, self._changes.tests.keys() - unreported))
-        return about_diff(self._changes, self._verifier.recipe, reported=reported) + about_submodules(self._changes)
+        return about_diff(self._changes, self._facts.diff, reported=reported)
 
-    def _about_checks(self, comparisons: Iterable[Comparison]) -> list[Finding]:
+    @cached_property
+    def _check_findings(self) -> list[Finding]:
+        change = self._facts.change
         findings = []
-        if self._merge_of:
-            findings.append(Finding("merged", base=self._base.name, commit=self._base.commit))
+        if change.merge_of:
+            findings.append(Finding("merged", base=change.base.name, commit=change.base.commit))
         if self._head.is_clean:
             findings.append(Finding("clean_checkout"))
-        for comparison in comparisons:
+        for comparison in self._comparisons:
             findings += CheckFindings(comparison).verdict()
         if self._head.reuses_setup:
             findings.append(Finding("setup_reused"))
-        recipe = self._verifier.recipe
+        recipe = self._recipe
         uncovered = [path for path in self._changes.all if not is_checked(recipe, path)]
         if recipe.checks and uncovered:
             findings.append(Finding.about("uncovered", uncovered))
-        return findings + self._recipe_findings + self._omissions + self._trees.unobserved
-
-    @cached_property
-    def _recipe_findings(self) -> list[Finding]:
-        config = self._verifier.shell.isolation.config
-        change = CiProofs(config.data, config.repository, config.name).find_change(self._verifier.recipe)
-        if not change:
-            return []
-        if change.problems:
-            return [Finding.about("recipe_outdated", change.paths, output="\n".join(change.problems))]
-        return [Finding.about("recipe_unproved", change.paths)]
-
-    @cached_property
-    def _omissions(self) -> list[Finding]:
-        recipe = self._verifier.recipe
-        names = recipe.list_omissions(self._verifier.git, recipe) if recipe.list_omissions else []
-        return [Finding.about("ci_checks_not_run", names=names)] if names else []
+        return [*findings, *self._facts.notes]
 
     def _about_tests(self) -> list[Finding]:
         changes = self._changes
@@ -237,16 +223,23 @@ class Assessment:
         old = []
         for comparison in self._comparisons:
             of_check = CheckFindings(comparison)
-            new += of_check.new_tests(self._covered(comparison, self._trees.new_paths))
-            old += of_check.previous_versions(self._covered(comparison, changes.tests_not("A")))
+            new += of_check.new_tests(self._covered(comparison, self._facts.new_paths))
+            old += of_check.previous_versions(self._covered(comparison, self._facts.old_paths))
         kinds = {finding.kind for finding in new}
         may_have_proof = not kinds.isdisjoint(_MAY_NEED_FIX)  # one check's tests are enough
-        if "passes_without_fix" in kinds and (may_have_proof or not changes.has_fix()):
+        if "passes_without_fix" in kinds and (may_have_proof or not self._facts.has_fix):
             new = [
                 replace(finding, kind="passes_either_way") if finding.kind == "passes_without_fix" else finding
                 for finding in new
             ]
             new = [finding for finding in new if finding.tests or finding.kind != "passes_either_way"]
+        elif self._facts.test_tools:
+            new = [
+                replace(finding, kind="new_tests_unobserved", reason=_TOOLS_MAY_FIX)
+                if finding.kind == "passes_without_fix"
+                else finding
+                for finding in new
+            ]
         findings = [*new, *old]
 
         if paths := self._not_run & changes.tests.keys():
@@ -268,7 +261,7 @@ class Assessment:
         return findings
 
     def _covered(self, comparison: Comparison, paths: Iterable[str]) -> list[str]:
-        check = next(check for check in self._verifier.recipe.checks if check.name == comparison.check)
+        check = next(check for check in self._recipe.checks if check.name == comparison.check)
         return [path for path in paths if covers(check, path)]
 
     def _explain(self, comparison: Comparison) -> str:
@@ -301,7 +294,7 @@ class Assessment:
         return "\n".join(filter(None, parts))
 
     def _sanitize(self, findings: Sequence[Finding]) -> list[Finding]:
-        sanitize = self._verifier.sanitize
+        sanitize = self._sanitize_text
         return [
             replace(
                 finding,

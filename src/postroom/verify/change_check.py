@@ -1,42 +1,28 @@
-"""The one way to check a change: merge it, warm the caches, run the checks, and assess their results.
+"""The one way to check a change: merge it, run its checks, follow the plan, and assess the results."""
 
-Runs, reviews, rechecks and `verify()` differ only in the `Placement` that they pass, and in what they do next.
-"""
-
-from contextlib import nullcontext
-from dataclasses import dataclass, replace
-from functools import cached_property, partial
-from typing import Protocol
+from dataclasses import dataclass, field, replace
 
 from postroom.git import lfs
 from postroom.git.merging import MergeConflict, merge_commit
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox import secret_files
 from postroom.sandbox.shell import Shell
-from postroom.verify.alongside import check_with_evidence
 from postroom.verify.assessment import Assessment
 from postroom.verify.coverage.lines import list_instruments
 from postroom.verify.evidence.changes import Changes
+from postroom.verify.evidence.facts import ChangeToCheck as ChangeToCheck
 from postroom.verify.evidence.model import Base, Finding
-from postroom.verify.executor import Enclosure, Instruments
+from postroom.verify.evidence.observations import Observations
+from postroom.verify.executor import Instruments
 from postroom.verify.model import Verification
+from postroom.verify.plan.decide import next_run
+from postroom.verify.plan.perform import perform, read_changed_sources, read_facts
 from postroom.verify.verifier import Verifier
-from postroom.verify.watching.watch import Sample
 
 
-@dataclass(frozen=True)
-class ChangeToCheck:
-    """The commit on which the checks run, and the base with which it is compared."""
-
-    commit: str
-    base: Base
-    merge_of: str = ""
-    """If `commit` is a merge into the tip `base`, the author's own commit. It is `commit` if it contains that tip."""
-
-
-@dataclass(frozen=True)
+@dataclass
 class CheckedChange:
-    """A change with the results of its checks."""
+    """A change with the results of its checks. Its methods perform the further runs that they need."""
 
     change: ChangeToCheck
     verifier: Verifier
@@ -44,83 +30,34 @@ class CheckedChange:
     verification: Verification
     compare: bool = True
     """Whether any other tree is checked."""
+    _seen: Observations | None = field(default=None, init=False)
 
-    @cached_property
-    def assessment(self) -> Assessment:
-        change = self.change
-        return Assessment(
-            self.verifier,
-            change.commit,
-            self.verification,
-            base=change.base,
-            compare=self.compare,
-            merge_of=change.merge_of,
-        )
+    def judge(self) -> Assessment:
+        """Return an assessment that has the verdict."""
+        return self._follow_plan(wants_evidence=False)
 
+    def examine(self) -> Assessment:
+        """Return one that has the evidence too."""
+        return self._follow_plan(wants_evidence=True)
 
-class Placement(Protocol):
-    """Where the checks of a change take place."""
-
-    @property
-    def preferred(self) -> Verifier:
-        """The verifier that is tried first."""
-
-    def warm_caches(self, base: str) -> None: ...
-
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
-        """Return the result that decides about a commit. In a clean checkout, `around` encloses the checks."""
-
-    def verifier_of(self, result: Verification) -> Verifier:
-        """Return the verifier that has found a result."""
+    def _follow_plan(self, *, wants_evidence: bool) -> Assessment:
+        if not self._seen:
+            self._seen = Observations(read_facts(self.verifier, self.change, self.verification, compare=self.compare))
+        while run := next_run(self._seen, wants_evidence=wants_evidence):
+            self._seen = self._seen.after(perform(run, self.verifier, self._seen.facts))
+        return Assessment(self._seen, self.verifier.sanitize)
 
 
-@dataclass(frozen=True)
-class CleanCheckout:
-    """The placement of a caller that has one check workspace, and no agent."""
-
-    preferred: Verifier
-
-    def warm_caches(self, base: str) -> None:
-        """Run the base's commands without their tests, since the change waits for this."""
-        verifier = self.preferred
-        if verifier.workspace.wants_base_check(base):
-            samples: dict[str, Sample] = {check.name: {} for check in verifier.recipe.checks}
-            replace(verifier, samples=samples).run(base, name="the base, to fill the caches")
-
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
-        measuring = replace(self.preferred, instruments=instruments)
-        return measuring.verify_change(commit, keep_edits=keep_edits, around=around)
-
-    def verifier_of(self, result: Verification) -> Verifier:
-        return self.preferred
+def check_change(verifier: Verifier, change: ChangeToCheck, *, compare: bool = True) -> CheckedChange:
+    """Run the checks on a change, and measure its lines if it is to be compared."""
+    verifier.warm_caches(change.base.commit)
+    measuring = replace(verifier, instruments=instruments_for(verifier, change) if compare else {})
+    return CheckedChange(change, verifier, measuring.verify_change(change.commit, keep_edits=False), compare)
 
 
-def check_change(
-    placement: Placement,
-    change: ChangeToCheck,
-    *,
-    compare: bool = True,
-    keep_edits: bool = False,
-    is_background: bool = False,
-) -> CheckedChange:
-    """Run the checks on a change. The other trees are checked when the result's `assessment` needs them.
-
-    Beside slow checks, those trees get a second workspace, unless this is `is_background` work that nobody waits for.
-    """
-    placement.warm_caches(change.base.commit)
-    instruments = _list_instruments(placement.preferred, change) if compare else {}
-    check = partial(placement.check, change.commit, keep_edits=keep_edits, instruments=instruments)
-    if compare and not is_background:
-        verification = check_with_evidence(check, placement.preferred, change.commit, change.base)
-    else:
-        verification = check(nullcontext)
-    return CheckedChange(change, placement.verifier_of(verification), verification, compare)
-
-
-def _list_instruments(verifier: Verifier, change: ChangeToCheck) -> Instruments:
-    base = change.base.commit
-    code = Changes.read(verifier.git, base, change.commit, verifier.recipe).code
-    return list_instruments(verifier, base=base, commit=change.commit, numbered_as=change.merge_of, misnamed=code)
+def instruments_for(verifier: Verifier, change: ChangeToCheck) -> Instruments:
+    changes = Changes.read(verifier.git, change.base.commit, change.commit, verifier.recipe)
+    return list_instruments(verifier, change.commit, read_changed_sources(verifier, change, changes))
 
 
 def merge_change(git: Repository, shell: Shell, commit: str, tip: Base, *, revision: str) -> ChangeToCheck:

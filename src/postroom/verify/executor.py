@@ -49,13 +49,7 @@ class RecipeExecutor:
     """A shorter time limit for the checks. Setup keeps the usual one."""
 
     def run_to_end(
-        self,
-        commit: str,
-        *,
-        name: str = "",
-        only: Selection | None = None,
-        keep_edits: bool = False,
-        around: Enclosure = nullcontext,
+        self, commit: str, *, name: str = "", only: Selection | None = None, keep_edits: bool = False
     ) -> Verification:
         """Like `run`, but failed tests stop no command, so that one run shows whether anything else is wrong.
 
@@ -63,14 +57,14 @@ class RecipeExecutor:
         workspace, commands do stop: a wrapper such as make would remember there that the tests have passed.
         """
         if not (self.workspace.is_clean or self.instruments):
-            return self.run(commit, name=name, only=only, keep_edits=keep_edits, around=around)
+            return self.run(commit, name=name, only=only, keep_edits=keep_edits)
         going_on = replace(self, keeps_going=list(self._select(only)) if self.workspace.is_clean else ())
-        first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, around=around, confirms=True)
+        first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, confirms=True)
         doubtful = [check for check, result in first.results.items() if result.is_doubtful]
         if not doubtful:
             return first
         again = self._with_prerequisites(doubtful, first, only)
-        second = replace(self, instruments={}).run(commit, name=name, only=again, keep_edits=keep_edits, around=around)
+        second = replace(self, instruments={}).run(commit, name=name, only=again, keep_edits=keep_edits)
         results = dict(first.results)
         for check in doubtful:
             best = flaky.resolve_doubt(first.results[check], second.results[check])

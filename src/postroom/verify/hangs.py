@@ -2,13 +2,12 @@
 
 import math
 
-FACTOR = 5
-FILE_MARGIN_S = 60
-CHECK_MARGIN_S = 300
-"""A whole check may have to build more than it did before."""
+FACTOR = 3
+MARGIN_S = 30
+BUILD_MARGIN_S = 300
 
 
-def hang_limit_s(usual_s: float, *, is_one_file: bool = False) -> int:
-    """Return how long a check, or one test file, may run if it usually takes `usual_s`."""
-    margin_s = FILE_MARGIN_S if is_one_file else CHECK_MARGIN_S
+def hang_limit_s(usual_s: float, *, may_build_more: bool = False) -> int:
+    """Return how long a check may run if it usually takes `usual_s`."""
+    margin_s = BUILD_MARGIN_S if may_build_more else MARGIN_S
     return math.ceil(margin_s + FACTOR * usual_s)

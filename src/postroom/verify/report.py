@@ -1,8 +1,9 @@
 """The report on a change. The terminal, JSON and Markdown are renderings of it."""
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
+from postroom.core.text import printable
 from postroom.verify import markdown, text
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.evidence.accounts import NewStatus, OldStatus
@@ -24,6 +25,23 @@ class TestEntry:
 
 
 @dataclass(frozen=True, kw_only=True)
+class RunEntry:
+    """One check on one tree. Its result may be a stored one."""
+
+    check: str
+    tree: str
+    reason: str
+    files: list[str]
+    """The test files to which it was narrowed, if any."""
+    outcome: str
+    is_repeated: bool
+
+    def describe(self) -> str:
+        line = f"{' '.join(self.check.split())} on {self.tree}, {self.reason}: {self.outcome}"
+        return f"{line} (repeated after a failure)" if self.is_repeated else line
+
+
+@dataclass(frozen=True, kw_only=True)
 class ChangeReport:
     """What was observed about a change, and what was not."""
 
@@ -38,6 +56,9 @@ class ChangeReport:
     """The verdicts, a summary of the three lists above, and what the diff shows. A run stores only these."""
     explanation: str
     """Why the checks fail, for the author of the change. Empty if they pass."""
+    obstacle: str = ""
+    """Why the change cannot be judged, if its failures say nothing about it."""
+    runs: list[RunEntry] = field(default_factory=list)
 
     @property
     def has_warnings(self) -> bool:
@@ -51,4 +72,7 @@ class ChangeReport:
         return markdown.render(self.findings, commit=self.commit)
 
     def to_text(self, verbose: bool = False) -> str:
-        return text.render(self.findings, commit=self.commit[:7], verbose=verbose)
+        report = text.render(self.findings, commit=self.commit[:7], verbose=verbose)
+        if not verbose:
+            return report
+        return printable("\n    ".join([f"{report}\n\nThe runs:", *(run.describe() for run in self.runs)]))

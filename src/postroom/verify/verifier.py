@@ -1,7 +1,7 @@
 """The one way from a commit and a recipe to what the checks say."""
 
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import takewhile
@@ -11,11 +11,12 @@ from postroom.sandbox.isolation import Contacts
 from postroom.verify import flaky
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.conditions import conditions_of, versions_of
-from postroom.verify.executor import Enclosure, RecipeExecutor, Selection
+from postroom.verify.executor import RecipeExecutor, Selection
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import Recipe, essence_of, needs_of
 from postroom.verify.results import Results, digest
 from postroom.verify.testing.linters import Diagnostic
+from postroom.verify.watching.watch import Sample
 
 
 @dataclass(kw_only=True)
@@ -57,12 +58,13 @@ class Verifier(RecipeExecutor):
 
         return self._complete(commit, only, run)
 
-    def verify_change(self, commit: str, *, keep_edits: bool, around: Enclosure = nullcontext) -> Verification:
+    def verify_change(self, commit: str, *, keep_edits: bool) -> Verification:
         """Check the commit that is to be judged.
 
         A stored result counts only if it is a pass in a clean checkout, after the same earlier checks.
         """
         entries = self._read_entries(commit, None)
+        entries = {name: entry for name, entry in entries.items() if not _is_from_older_hooks(entry.results[name])}
         needs_own_setup = self.workspace.needs_own_setup(commit, self.recipe)
         if needs_own_setup:
             entries = {name: entry for name, entry in entries.items() if not entry.reuses_setup}
@@ -80,10 +82,10 @@ class Verifier(RecipeExecutor):
 
         if needs_own_setup and not self.workspace.has_own_setup(commit):
             self.workspace.forget_setup()
-        now = self.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits, around=around)
+        now = self.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits)
         if missing != names and _list_problems(now) != _list_problems(earlier):  # the other checks may be the cause
             missing = names
-            now = self.run_to_end(commit, keep_edits=keep_edits, around=around)
+            now = self.run_to_end(commit, keep_edits=keep_edits)
         results = dict(now.results)
         for name in results.keys() & entries.keys():
             results[name] = flaky.after(earlier.results[name], results[name])
@@ -115,9 +117,10 @@ class Verifier(RecipeExecutor):
         return verification
 
     def warm_caches(self, base: str) -> None:
-        """Check the base, even if its result is stored, where that saves later changes a download or a build."""
+        """Run the base's commands without their tests, where that saves later changes a download or a build."""
         if self.workspace.wants_base_check(base):
-            self.store(base, self.run_to_end(base, name="the base"))
+            samples: dict[str, Sample] = {check.name: {} for check in self.recipe.checks}
+            replace(self, samples=samples).run(base, name="the base, to fill the caches")
 
     def stored(self, commit: str, only: Selection | None = None) -> Verification:
         """Return the results of those checks that have one for a commit's tree."""
@@ -200,6 +203,11 @@ class Verifier(RecipeExecutor):
     @cached_property
     def _conditions(self) -> str:
         return conditions_of(self.shell.isolation)
+
+
+def _is_from_older_hooks(result: CheckResult) -> bool:
+    """Release 0.7 did not record snapshots, and missed some early exits."""
+    return result.is_watched and result.snapshots is None
 
 
 def _list_problems(verification: Verification) -> dict[str, list[Diagnostic]]:

@@ -9,13 +9,19 @@ from textwrap import dedent
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.model import Log
 from postroom.verify.api import open_verifier
-from postroom.verify.coverage.lines import account_lines
+from postroom.verify.evidence.facts import ChangeToCheck
+from postroom.verify.evidence.model import Base
+from postroom.verify.evidence.observations import Observations
+from postroom.verify.plan.decide import next_run
+from postroom.verify.plan.perform import perform, read_facts
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
+from postroom.verify.runs import Tree
 
 CATEGORIES = ("run", "not_run", "not_measured", "no_code")
 PYTEST = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest --junitxml={{report}}"
 MARK = re.compile(r"(?m) +(?:#|//) (run|not_run|not_measured)$")
+FOR_COVERAGE = (Tree.COVERAGE_OF_FILES, Tree.COVERAGE, Tree.CRASHES)
 COVERAGE_PY = "postroom-coverage-py {coverage} {tests}"
 
 
@@ -60,7 +66,7 @@ class Shop:
         self.git("commit", "-qm", "Change")
         return self.git("rev-parse", "HEAD")
 
-    def account(self, settings, *, sandbox=False, **options):
+    def account(self, settings, *, sandbox=False, numbered_as="", passes=True):
         """Return the account of all commits since `base`, by path. The log has only the steps of that account."""
         config = SandboxConfig(data=str(self.root.parent / "data"), repository=str(self.root), sandbox=sandbox)
         environment = Environment(variables=dict(os.environ), secrets={})
@@ -68,10 +74,13 @@ class Shop:
         commit = self.git("rev-parse", "HEAD")
         with open_verifier(config, recipe, base=self.base, environment=environment, log=self.log) as verifier:
             head = verifier.verify(commit)
-            assert not head.failures
+            assert bool(head.failures) is not passes
             self.log.steps.clear()
-            files = account_lines(verifier, base=self.base, commit=commit, head=head, **options)
-        return {file.path: file for file in files}
+            change = ChangeToCheck(commit, Base(self.base, "main"), merge_of=numbered_as)
+            seen = Observations(read_facts(verifier, change, head, compare=True))
+            while (run := next_run(seen, wants_evidence=True)) and run.tree in FOR_COVERAGE:
+                seen = seen.after(perform(run, verifier, seen.facts))
+        return {file.path: file for file in seen.survey_lines().account()}
 
     def assert_as_marked(self, file):
         """Compare with the category that ends each line. A line without one is no code."""

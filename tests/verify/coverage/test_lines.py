@@ -114,7 +114,7 @@ def test_only_its_own_first_comments_make_a_file_generated(shop, old, new, is_co
 )
 def test_without_a_report_code_is_not_measured(shop, coverage, measure, reason):
     shop.commit({"cart.py": "# The cart\ntotal = 1  # not_measured"})
-    file = shop.account({"check": "true", "coverage": coverage}, measure=measure)["cart.py"]
+    file = shop.account({"check": str(measure).lower(), "coverage": coverage}, passes=measure)["cart.py"]
     shop.assert_as_marked(file)
     assert file.reason == reason
 

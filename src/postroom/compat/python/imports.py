@@ -135,6 +135,10 @@ REMOVED_MODULES = {
     "detect.reporting": ["detect.written_commands"],
     "verify.coverage.launchers.python_startup": ["verify.watching.watch"],
     "verify.testing.runners": ["verify.testing.commands"],
+    # 0.7
+    "verify.alongside": ["verify.plan.decide"],
+    "verify.evidence.trees": ["verify.plan.decide"],
+    "verify.evidence.base_results": ["verify.evidence.samples"],
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""
 

@@ -27,7 +27,7 @@ from postroom.sandbox.model import Interrupted, Log
 from postroom.sandbox.redaction import Redactor
 from postroom.verify.api import build_verifier, require_isolation
 from postroom.verify.base_health import check_base, find_breakage
-from postroom.verify.change_check import CleanCheckout, check_change, try_merge
+from postroom.verify.change_check import check_change, try_merge
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.model import Verification
 from postroom.verify.preview import pairs
@@ -37,13 +37,6 @@ from postroom.verify.results import Results, digest
 from postroom.verify.verifier import Verifier
 
 MAX_PROBLEM = 300
-
-
-class _RecheckPlacement(CleanCheckout):
-    def warm_caches(self, base: str) -> None:
-        """Run only the base's setup. Its tip is new for most rechecks, and a passing merge needs no whole base."""
-        if self.preferred.workspace.wants_base_check(base):
-            self.preferred.run(base, only={})
 
 
 class Recheck(RecheckJob):
@@ -121,17 +114,17 @@ class Recheck(RecheckJob):
         merge = try_merge(git, verifier.shell, request.commit, tip, revision=self.config.base)
         if isinstance(merge, Finding):
             return RecheckResult(findings=[merge], problem=merge.reason)
-        check = partial(check_change, _RecheckPlacement(verifier), merge, compare=self.compare, is_background=True)
+        check = partial(check_change, verifier, merge, compare=self.compare)
         checked = check()
         if self.waits_for_broken_base and find_breakage(checked.verification):
             breakage = find_breakage(verifier.run(tip.commit))
             if breakage:
                 raise Unavailable(f"also on {tip.name}, {breakage}")
-        if not checked.assessment.has_passed:  # a flaky test should notify nobody
+        if not checked.judge().has_passed:  # a flaky test should notify nobody
             checked = check()
         if checked.verification.failures:
             _require_working_machine(verifier, checked.verification, tip)
-        return RecheckResult(findings=checked.assessment.evidence(), exit_code=checked.verification.exit_code)
+        return RecheckResult(findings=checked.examine().evidence(), exit_code=checked.verification.exit_code)
 
     def _photograph(self, verifier: Verifier) -> RecheckResult:
         request = self.request

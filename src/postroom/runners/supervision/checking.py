@@ -1,7 +1,7 @@
 """A run's checks: what they tell the agent, and the evidence that they leave."""
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from dataclasses import replace
 
 from postroom.git.files import delete
@@ -14,7 +14,7 @@ from postroom.runners.supervision.step_types import Verified
 from postroom.runners.workspaces import disk, rewrites
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Contacts
-from postroom.verify.change_check import ChangeToCheck, CheckedChange, check_change
+from postroom.verify.change_check import ChangeToCheck, CheckedChange, instruments_for
 from postroom.verify.check_workspace import HOME, CheckWorkspace
 from postroom.verify.early_tests import explain_early_failures
 from postroom.verify.evidence.model import Base, Finding
@@ -107,14 +107,14 @@ class RunChecks:
         is_merge = change.commit != commit
         if is_merge:
             self._journal.announce(f"checking the merge into {change.base.name} at {change.base.commit:.7}")
-        checked = check_change(
-            self._placement, change, compare=self._job.policy.evidence, keep_edits=keep_edits and not is_merge
-        )
-        self._checked[commit] = checked
-        verification = checked.verification
+        compare = self._job.policy.evidence
+        instruments = instruments_for(self._verifier, change) if compare else {}
+        keeps_edits = keep_edits and not is_merge
+        verification = self._placement.check(change.commit, keep_edits=keeps_edits, instruments=instruments)
+        self._checked[commit] = CheckedChange(change, self._placement.verifier_of(verification), verification, compare)
         if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")
-            alone = self._placement.check(commit, nullcontext, keep_edits=True, instruments={})
+            alone = self._placement.check(commit, keep_edits=True, instruments={})
             return replace(verification, edits=alone.edits)
         return verification
 
@@ -125,9 +125,7 @@ class RunChecks:
         observations.check_exit_code = checked.verification.exit_code
         observations.check_output = checked.verification.output
         observations.phase = "evidence"
-        assessment = checked.assessment
-        if checked.verification.is_clean and not (checked.verification.failures or self._has_base_result(checked)):
-            assessment.evidence()  # its trees need the change's setup, which is gone once the base has run
+        assessment = checked.judge()
         self._journal.warn(assessment.base_refusals)
         observations.evidence = self._evidence.get(commit) or [*assessment.verdict(), *self._merge_caveats(commit)]
         is_inherited = not assessment.has_passed and self._is_inherited(commit)
@@ -186,23 +184,21 @@ class RunChecks:
         if not own_part:
             return advised
         kinds = {finding.kind for finding in advised}
-        return [finding for finding in own_part.assessment.evidence() if finding.kind in kinds]
-
-    def _has_base_result(self, checked: CheckedChange) -> bool:
-        return checked.verifier.stored(checked.change.base.commit).results.keys() == checked.verification.results.keys()
+        return [finding for finding in own_part.examine().evidence() if finding.kind in kinds]
 
     def _find_evidence(self, commit: str) -> list[Finding]:
         checked = self.checked(commit)
         if commit not in self._checked:
-            return checked.assessment.evidence()
-        checked.assessment.evidence()  # checks the mixed trees
-        if checked.assessment.has_setup_error:
+            return checked.examine().evidence()
+        if checked.examine().has_setup_error:
             better_pass = self._placement.move_evidence(commit, checked.verification)
             if better_pass:
                 checked = replace(checked, verifier=self._placement.verifier_of(better_pass), verification=better_pass)
                 self._checked[commit] = checked
                 self.judge(commit)
-        findings = checked.assessment.evidence(self._placement.find_caveats(commit, checked.verification))
+        assessment = checked.examine()
+        self._journal.warn(assessment.base_refusals)
+        findings = assessment.evidence(self._placement.find_caveats(commit, checked.verification))
         return [*findings, *self._merge_caveats(commit)]
 
     def _is_inherited(self, commit: str) -> bool:
@@ -215,7 +211,7 @@ class RunChecks:
         own_part = self._assess_own_part(commit)
         if not own_part:
             return False
-        assessment = own_part.assessment
+        assessment = own_part.judge()
         return assessment.has_passed or (assessment.base_failure is not None and not assessment.has_new_failures)
 
     def _assess_own_part(self, commit: str) -> CheckedChange | None:
@@ -244,13 +240,13 @@ class RunChecks:
         if isinstance(merge, Finding):
             is_ours_to_resolve = merge.kind == "merge_conflict" and not self._job.start.counterpart
             return f"{merge.describe()}." if is_ours_to_resolve and not self._was_squashed(commit, merge.commit) else ""
-        assessment = self._checked[commit].assessment
+        assessment = self._checked[commit].judge()
         fails_as_target = assessment.base_failure is not None and not assessment.has_new_failures
         if merge.commit == commit or assessment.has_passed or fails_as_target:
             return ""
         verification = self._verifier.verify(commit, name="the branch alone")
         if verification.failures:
-            alone = CheckedChange(ChangeToCheck(commit, self._base_of(commit)), self._verifier, verification).assessment
+            alone = CheckedChange(ChangeToCheck(commit, self._base_of(commit)), self._verifier, verification).judge()
             if not alone.has_passed and alone.base_failure is None:  # the agent can see a failure of its own
                 return ""
         return f"{merge.base.name} has newer commits, and the check fails on their merge with your work."

@@ -11,7 +11,7 @@ from postroom.runners.workspaces.workspace import Prepared
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.model import Finding
-from postroom.verify.executor import Enclosure, Instruments
+from postroom.verify.executor import Instruments
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.verifier import Verifier
 
@@ -54,17 +54,14 @@ class RunPlacement:
         clean = replace(self.clean, shell=shell)
         return RunPlacement(clean, lambda: clean, prepared=self._prepared, ignored=self.ignored, ahead_of=self)
 
-    def warm_caches(self, base: str) -> None:
-        """Do nothing: a run has done that for the runner's own base, before or during the agent's first turn."""
-
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
+    def check(self, commit: str, *, keep_edits: bool, instruments: Instruments) -> Verification:
         tree = self.clean.git.tree_of(commit)
         result = self._checked_ahead.pop(tree, None)
         if result and not (keep_edits and result.edits):
             self.clean.shell.log.announce("using the results of the agent's `verify`, since its files are the same")
             return result
         measuring = replace(self.clean, instruments=instruments)
-        result = measuring.verify_change(commit, keep_edits=keep_edits, around=around)
+        result = measuring.verify_change(commit, keep_edits=keep_edits)
         if self._ahead_of:
             self._ahead_of._checked_ahead[tree] = result
         return result
@@ -117,7 +114,7 @@ class InPlacePlacement(RunPlacement):
     def preferred(self) -> Verifier:
         return self.in_place
 
-    def check(self, commit: str, around: Enclosure, *, keep_edits: bool, instruments: Instruments) -> Verification:
+    def check(self, commit: str, *, keep_edits: bool, instruments: Instruments) -> Verification:
         self.ignored.begin_check()
         measuring = replace(self.in_place, instruments=instruments)
         result = measuring.verify_change(commit, keep_edits=keep_edits)

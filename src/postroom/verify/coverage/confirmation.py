@@ -4,79 +4,80 @@ Coverage misses code in some subprocesses, and in built or installed copies. The
 happened. Crashes that are planted on the lines settle it, at the price of another run of the tests.
 """
 
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from functools import cached_property
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from postroom.core.checks import Check
-from postroom.git.edits import commit_with
-from postroom.git.listings import Listings
-from postroom.git.objects import read_blobs
-from postroom.git.repository import Git
 from postroom.verify.coverage.escapes import IN_PROCESS
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.coverage.measuring import is_as_good, runnable_files
-from postroom.verify.coverage.sources import MAX_SOURCE_BYTES, Source
-from postroom.verify.coverage.syntax import Crash
+from postroom.verify.coverage.sources import Source
 from postroom.verify.model import CheckResult, Measurement, Verification
-from postroom.verify.recipe import covers, is_test
+from postroom.verify.recipe import Recipe, covers
+from postroom.verify.runs import FinishedRun, Run, Tree, find_finished
 from postroom.verify.testing.scripts import runs_tests
-from postroom.verify.verifier import Verifier
 
 UNCONFIRMED = "tests may run it where coverage is not recorded, such as in a subprocess or from a built copy"
-_TREE = "the change, with crashes on the lines that did not run"
-_STARTS_PROCESS = (
+_STARTS_PROCESS = re.compile(
     r"Command::|cargo_bin|ProcessBuilder|Process[.(]|Open3|System\.cmd|subprocess|child_process|os/exec"
     r"|(popen|proc_open|system|spawn|exec[lv]?p?) ?\("
 )
 
 
-def confirm(
-    verifier: Verifier,
-    sources: Sequence[Source],
-    *,
-    commit: str,
-    head: Verification,
-    measurements: Mapping[str, Measurement],
-) -> None:
-    """Give a reason to each source whose remaining statements the tests may reach.
-
-    `measurements` are those of whole suites, by the name of their check.
-    """
-    doubts = _Doubts(verifier, commit, head, measurements)
-    suspects = []
-    for source in sources:
-        if source.outline and not source.outline.is_parsed:
-            if doubts.tests_with_processes:
-                source.reason = UNCONFIRMED
-            elif not doubts.is_unobserved(source):
-                source.reason = doubts.find_escape(source)
-        elif not (doubts.is_unobserved(source) or doubts.find_escape(source)):
-            source.has_run |= dict.fromkeys(source.inferred)
-        elif source.crashes:
-            suspects.append(source)
-
-    while any(doubts.is_unobserved(source) or source.account().gaps for source in suspects):
-        if _survives_crashes(verifier, suspects, commit, head):
-            return
-        _drop_likeliest_cause(suspects)
-        suspects = [source for source in suspects if source.crashes and not source.reason]
-    for source in suspects:
-        source.reason = doubts.find_escape(source)
-
-
-class _Doubts:
-    """Tells whether the tests may have run more of a file than was measured."""
+class Confirmation:
+    """Tells whether the tests may have run more of a file than was measured. No I/O."""
 
     def __init__(
-        self, verifier: Verifier, commit: str, head: Verification, measurements: Mapping[str, Measurement]
+        self, recipe: Recipe, head: Verification, measurements: Mapping[str, Measurement], test_texts: Mapping[str, str]
     ) -> None:
-        self._verifier = verifier
-        self._commit = commit
+        """`measurements` are those of whole suites, by the name of their check."""
         self._head = head
         self._measurements = measurements
-        self._checks = _list_checks_with_tests(verifier, head)
+        self._test_texts = test_texts
+        self._checks = [check for check in recipe.checks if _has_tests(check, head.results[check.name])]
+
+    def list_runs(self, sources: Sequence[Source], history: Sequence[FinishedRun]) -> Iterator[Run]:
+        """Yield the runs with crashes, and give a reason to each source whose remaining code the tests may reach."""
+        suspects = []
+        for source in sources:
+            if source.outline and not source.outline.is_parsed:
+                if self.tests_with_processes:
+                    source.reason = UNCONFIRMED
+                elif not self.is_unobserved(source):
+                    source.reason = self.find_escape(source)
+            elif not (self.is_unobserved(source) or self.find_escape(source)):
+                source.has_run |= dict.fromkeys(source.inferred)
+            elif source.crashes:
+                suspects.append(source)
+        while any(self.is_unobserved(source) or source.account().gaps for source in suspects):
+            has_survived = yield from self._plant_crashes(suspects, history)
+            if has_survived:
+                return
+            _drop_likeliest_cause(suspects)
+            suspects = [source for source in suspects if source.crashes and not source.reason]
+        for source in suspects:
+            source.reason = self.find_escape(source)
+
+    def _plant_crashes(self, sources: Sequence[Source], history: Sequence[FinishedRun]) -> Generator[Run, None, bool]:
+        """Return whether the tests of all checks still pass, also of those that are not measured."""
+        crashes = {source.path: source.crashes for source in sources}
+        for check in self._checks:
+            usual = self._head.results[check.name]
+            run = Run(Tree.CRASHES, {check.name: ()}, crashes=crashes)
+            yield run
+            result = find_finished(history, run).results.get(check.name)
+            has_begun = result and (result.has_passed or (result.report and result.report.cases))
+            if check.only and usual.report and not has_begun:  # a linter may have objected, and `only` has none
+                tests = sorted(path for path in self._test_texts if covers(check, path))
+                run = Run(Tree.CRASHES, {check.name: runnable_files(tests, usual)}, crashes=crashes)
+                yield run
+                result = find_finished(history, run).results.get(check.name)
+            if not (result and is_as_good(result, usual)):
+                return False
+            if result.is_runner_alone and usual.has_passed and not result.has_passed:
+                return False  # a crash in a callback may fail the runner, but none of its tests
+        return True
 
     def is_unobserved(self, source: Source) -> bool:
         """Whether a `coverage` command measures the file, which does not say what it has missed."""
@@ -112,9 +113,7 @@ class _Doubts:
     @cached_property
     def tests_with_processes(self) -> list[str]:
         """The test files that seem to start processes. It is for the tests in which no hook observes that."""
-        matches = self._verifier.git.records("grep", "-lIE", "--no-color", _STARTS_PROCESS, self._commit, "--")
-        paths = [match.partition(":")[2] for match in matches]
-        return [path for path in paths if is_test(path, self._verifier.recipe)]
+        return [path for path, text in self._test_texts.items() if _STARTS_PROCESS.search(text)]
 
 
 def _may_have_stopped_early(result: CheckResult) -> bool:
@@ -124,13 +123,8 @@ def _may_have_stopped_early(result: CheckResult) -> bool:
     return result.report.is_partial or any(case.is_flaky for case in result.report.cases)
 
 
-def _list_checks_with_tests(verifier: Verifier, head: Verification) -> list[Check]:
-    checks = []
-    for check in verifier.recipe.checks:
-        result = head.results[check.name]
-        if check.coverage or result.report or (runs_tests(check.command) and not result.is_linter):
-            checks.append(check)
-    return checks
+def _has_tests(check: Check, result: CheckResult) -> bool:
+    return bool(check.coverage or result.report) or (runs_tests(check.command) and not result.is_linter)
 
 
 def _drop_likeliest_cause(suspects: Sequence[Source]) -> None:
@@ -143,43 +137,10 @@ def _drop_likeliest_cause(suspects: Sequence[Source]) -> None:
             source.reason = UNCONFIRMED
 
 
-def insert_crashes(content: bytes, crashes: Sequence[Crash]) -> bytes:
+def insert_crashes(content: bytes, crashes: Sequence[tuple[int, bytes]]) -> bytes:
     parts = []
     position = 0
     for offset, code in crashes:
         parts += [content[position:offset], code]
         position = offset
     return b"".join([*parts, content[position:]])
-
-
-def _survives_crashes(verifier: Verifier, sources: Sequence[Source], commit: str, head: Verification) -> bool:
-    """Whether the tests of all checks pass, also of those that are not measured."""
-    planted = _commit_crashes(verifier.git, commit, sources)
-    checks = _list_checks_with_tests(verifier, head)
-    return all(_passes(verifier, check, planted, head.results[check.name]) for check in checks)
-
-
-def _passes(verifier: Verifier, check: Check, commit: str, usual: CheckResult) -> bool:
-    result = verifier.verify(commit, name=_TREE, only={check.name: ()}).results[check.name]
-    has_begun = result.has_passed or (result.report and result.report.cases)
-    if check.only and usual.report and not has_begun:
-        # A linter may have objected before the tests began, and `only` has none.
-        tracked = sorted(Listings(verifier.git).files(commit))
-        tests = [path for path in tracked if covers(check, path) and is_test(path, verifier.recipe)]
-        result = verifier.verify(commit, name=_TREE, only={check.name: runnable_files(tests, usual)}).results[
-            check.name
-        ]
-    # A crash in a callback may fail the runner, but none of its tests.
-    has_crashed = result.is_runner_alone and usual.has_passed and not result.has_passed
-    return is_as_good(result, usual) and not has_crashed
-
-
-def _commit_crashes(git: Git, commit: str, sources: Sequence[Source]) -> str:
-    contents = read_blobs(git, [source.checked.blob for source in sources], limit=MAX_SOURCE_BYTES)
-    with TemporaryDirectory() as scratch:
-        files = [Path(scratch, str(number)) for number in range(len(sources))]
-        for file, source, content in zip(files, sources, contents, strict=True):
-            file.write_bytes(insert_crashes(content, source.crashes))
-        blobs = git("hash-object", "-w", "--no-filters", "--stdin-paths", stdin="\n".join(map(str, files))).split()
-    entries = {source.path: f"{source.checked.mode} {blob}" for source, blob in zip(sources, blobs, strict=True)}
-    return commit_with(git, commit, entries, "Plant crashes")

@@ -17,6 +17,7 @@ from postroom.verify.coverage.languages import language_of
 from postroom.verify.model import CheckResult, Instrument, Measurement, Verification
 from postroom.verify.recipe import covers
 from postroom.verify.results import digest
+from postroom.verify.runs import Tree
 from postroom.verify.testing import text
 from postroom.verify.testing.model import SuiteReport
 from postroom.verify.testing.paths import Paths
@@ -110,7 +111,7 @@ def _run(
         verifier = replace(verifier, recipe=verifier.recipe.with_check(measuring))
     instrument = instrument_for(verifier, check, commit, wanted)._replace(only_measures=True)
     verifier = replace(verifier, instruments={check.name: instrument})
-    step = "some test files, with coverage" if test_files else "the change, with coverage"
+    step = Tree.COVERAGE_OF_FILES if test_files else Tree.COVERAGE
     result = verifier.run(commit, name=step, only={check.name: test_files}).results[check.name]
     return replace(result, coverage=measurement_of(result, check))
 

@@ -12,7 +12,6 @@ from postroom.verify.coverage.languages import HEADER_BYTES, has_no_code, is_gen
 from postroom.verify.coverage.model import FileLines, Landmark, LineRange
 from postroom.verify.coverage.syntax import Crash, Outline, Statement, read_outline
 from postroom.verify.model import Measurement
-from postroom.verify.recipe import Recipe, is_test
 
 MAX_SOURCE_BYTES = 4 * 1024 * 1024
 GAP_LINES = 5
@@ -234,9 +233,7 @@ class Source:
         return gaps
 
 
-def read_sources(
-    git: Git, recipe: Recipe, *, base: str, commit: str, numbered_as: str, misnamed: Collection[str]
-) -> list[Source]:
+def read_sources(git: Git, *, base: str, commit: str, numbered_as: str, tests: Collection[str]) -> list[Source]:
     """Return the files that are no tests, and to which the author has added something."""
     merged = {}
     if numbered_as:
@@ -247,7 +244,7 @@ def read_sources(
         merge = merged.get(change.path)
         lines = {line: merge.follow(line) if merge else line for line in change.added_lines}
         source = Source(change=change, checked=merge or change, lines=lines)
-        if (lines or change.is_binary) and (source.path in misnamed or not is_test(change.path, recipe)):
+        if (lines or change.is_binary) and source.path not in tests:
             if change.is_binary:
                 source.reason = "it is a binary file"
             elif not source.checked.mode.startswith("100"):

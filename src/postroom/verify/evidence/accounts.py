@@ -59,7 +59,7 @@ def _new_status(test: Test, comparison: Comparison, on_head: Tally, on_mixed: Ta
     if unfixed.bad:
         alone = comparison.alone
         needs_other_tests = alone and not (alone.tally and test in alone.tally.passing)
-        if needs_other_tests or now.is_ambiguous or unfixed.is_ambiguous:
+        if needs_other_tests or unfixed.bad <= now.skipped - unfixed.skipped:  # those cases may now be skipped
             return "not_compared"
         return "lacks_api" if unfixed.lacking_api == unfixed.bad else "fails_without_fix"
     before = comparison.base_tally[test] if comparison.base_tally else None
@@ -78,7 +78,7 @@ def _old_status(test: Test, comparison: Comparison, on_base: Tally) -> OldStatus
     now = on_head[test]
     if test in comparison.old_failures:
         return "still_fails"
-    if now.bad and now.is_ambiguous:
+    if now.is_ambiguous and 0 < now.bad <= before.bad:
         return "not_compared"
     if now.bad:
         return "fails_differently" if before.bad else "newly_fails"

@@ -3,18 +3,17 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from pathlib import PurePosixPath
 
 from postroom.git import objects
 from postroom.git.edits import commit_with
-from postroom.git.listings import Listings, TreeEntry
+from postroom.git.listings import TreeEntry
 from postroom.git.raw_diff import FileChange, read_raw_diff
 from postroom.git.repository import Git
-from postroom.verify.coverage.languages import has_no_code
+from postroom.verify.coverage.languages import has_no_code, language_of
 from postroom.verify.coverage.syntax import read_outline
 from postroom.verify.evidence.declarations import declares_tests, is_source
-from postroom.verify.evidence.imports import Imports
-from postroom.verify.evidence.roles import find_misnamed_sources
+from postroom.verify.evidence.roles import CommitFiles, select_tests
+from postroom.verify.model import CheckResult
 from postroom.verify.recipe import Recipe, is_test
 from postroom.verify.setups import is_manifest
 
@@ -29,16 +28,35 @@ class Changes:
     tests: dict[str, FileChange]
     code: dict[str, FileChange]
     """Everything that is no test."""
+    files: Collection[str]
+    old_files: Collection[str]
+    """All files of the two commits."""
+    texts: Mapping[str, str]
+    """The source files among all tests of `head`, whether they have changed or not."""
+    old_texts: Mapping[str, str]
+    """The changed files that declare tests on the base, with their text. The others only support tests."""
 
     @classmethod
-    def read(cls, git: Git, base: str, head: str, recipe: Recipe) -> "Changes":
-        changes = cls(git, base, head, {}, {})
-        files = read_raw_diff(git, "diff-tree", "-r", "--no-renames", base, head)
-        misnamed = find_misnamed_sources(git, base, head, files, recipe)
-        for path, change in files.items():
-            group = changes.tests if is_test(path, recipe) and path not in misnamed else changes.code
-            group[path] = change
-        return changes
+    def read(cls, git: Git, base: str, head: str, recipe: Recipe, results: Collection[CheckResult] = ()) -> "Changes":
+        """The `results` of the checks on `head` show the roles of its files. Without them, the names decide."""
+        changed = read_raw_diff(git, "diff-tree", "-r", "--no-renames", base, head)
+        reported = {case.file for result in results if result.report for case in result.report.cases}
+        snapshots = {path for result in results for path in result.snapshots or ()}
+        old = CommitFiles(git, base, recipe, reported)
+        new = CommitFiles(git, head, recipe, reported)
+        tests = select_tests(changed, old, new, snapshots)
+        unchanged = [path for path in new.blobs.keys() - changed.keys() if path in reported or is_test(path, recipe)]
+        return cls(
+            git,
+            base,
+            head,
+            tests={path: change for path, change in changed.items() if path in tests},
+            code={path: change for path, change in changed.items() if path not in tests},
+            files=new.blobs.keys(),
+            old_files=old.blobs.keys(),
+            texts=dict(new.read(filter(language_of, [*tests, *unchanged]))),
+            old_texts={path: text for path, text in old.read(filter(is_source, tests)) if declares_tests(path, text)},
+        )
 
     @property
     def all(self) -> dict[str, FileChange]:
@@ -58,34 +76,9 @@ class Changes:
         return zip(paths, texts, texts, strict=True)
 
     @cached_property
-    def test_texts(self) -> list[tuple[str, str, str]]:
-        """What `read_texts` yields for the source files among the tests."""
-        return list(self.read_texts(filter(is_source, self.tests)))
-
-    @cached_property
-    def old_texts(self) -> dict[str, str]:
-        """The changed files that declare tests on the base, with their text. The others only support tests."""
-        return {path: old for path, old, _ in self.test_texts if declares_tests(path, old)}
-
-    @cached_property
     def new_texts(self) -> dict[str, str]:
-        return {path: new for path, _, new in self.test_texts if declares_tests(path, new)}
-
-    def find_imported_tests(self, *, by: Collection[str]) -> set[str]:
-        """Return the edited test files that one of the unchanged files `by` imports, as for a table of cases."""
-        edited = self.old_texts.keys() & self.new_texts.keys()
-        importers = set(by) - self.tests.keys()
-        if not (edited and importers):
-            return set()
-        entries = Listings(self.git).entries(self.head)
-        paths = [path for path in importers if path in entries and entries[path].is_file]
-        imports = Imports(edited, tracked=entries, go_modules={})
-        stems = {PurePosixPath(path).stem for path in edited}
-        imported = set()
-        for path, text in zip(paths, objects.read_texts(self.git, [entries[path].id for path in paths]), strict=True):
-            if any(stem in text for stem in stems):  # parsing every file would take seconds
-                imported |= imports.of(path, text)
-        return imported
+        """The changed files that declare tests now."""
+        return {path: text for path, text in self.texts.items() if path in self.tests and declares_tests(path, text)}
 
     def has_fix(self) -> bool:
         """Return whether anything has changed besides tests, documentation and comments."""
@@ -98,9 +91,10 @@ class Changes:
         """Return a commit of the change with the test files of the base."""
         return self._combine(self.head, {path: str(change.old) for path, change in self.tests.items()})
 
-    def without_fix(self) -> str:
-        """Return a commit of the base with the changed test files."""
-        return self._combine(self.base, {path: str(change.new) for path, change in self.tests.items()})
+    def without_fix(self, tools: Collection[str]) -> str:
+        """Return a commit of the base with the changed test files, and the changed files for their `tools`."""
+        changes = self.all
+        return self._combine(self.base, {path: str(changes[path].new) for path in [*self.tests, *tools]})
 
     def _combine(self, commit: str, files: Mapping[str, str]) -> str:
         """Return a commit with some files replaced. Mode 0 deletes a file."""

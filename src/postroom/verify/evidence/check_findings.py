@@ -9,6 +9,7 @@ from postroom.verify.evidence.comparison import Comparison, TreeResult, end_of
 from postroom.verify.evidence.linter_findings import LinterComparison, has_unlisted
 from postroom.verify.evidence.model import Finding, Kind
 from postroom.verify.evidence.tally import Tally, Test
+from postroom.verify.testing.reports import has_conventional
 
 
 class CheckFindings:
@@ -31,7 +32,11 @@ class CheckFindings:
         elif result.earlier_failure is not None:
             findings.append(self._finding("flaky", output=end_of(result.earlier_failure)))
         if result.report_problem:
-            findings.append(self._finding("report_unread", reason=result.report_problem))
+            is_minor = not result.has_passed or has_conventional(result.script)  # Maven may have no tests to run
+            findings.append(self._finding("report_unread", reason=result.report_problem, is_minor=is_minor))
+        if result.has_passed and result.report and (result.report.is_partial or result.report.unloaded):
+            tests = [*result.unfinished, *(case.file or case.function for case in result.report.unloaded)]
+            findings.append(self._finding("ended_early", tests=tests, output=end_of(result.command.tail)))
         if self._comparison.has_only_old_failures and not (result.has_passed or result.is_runner_alone):
             findings.append(self._finding("rest_unobserved"))
         if on_head and result.has_passed:
@@ -73,7 +78,7 @@ class CheckFindings:
         on_mixed = mixed.tally
         on_base = self._comparison.base_tally
         if on_mixed and on_base and not on_mixed.unloaded and (on_mixed.failing or mixed.result.has_passed):
-            new = self._comparison.changed_expectations & on_base.passing
+            new = self._comparison.changed_expectations - on_base.failing
             old = self._comparison.changed_expectations & on_base.failing
             return [
                 *self._about("old_tests_fail", new, on_mixed, output=on_mixed.messages(new)),

@@ -126,6 +126,25 @@ class Comparison:
         no_longer_passing = on_base.count("passed", "function") - on_head.count("passed", "function")
         return on_head.failing == self.old_failures and not no_longer_passing
 
+    @property
+    def is_inconclusive(self) -> bool:
+        """Whether the check fails on the base too, and its tests show nothing that the change has made worse."""
+        result = self.head.result
+        if not self.base or self.base.result.has_passed or self.linter:
+            return False
+        if result.command.is_over_limit and not self.base.obstacle:
+            return False
+        on_base = self.base_tally
+        on_head = self.head.tally
+        if not any(tally and tally.tests for tally in (on_base, on_head)):
+            return True
+        if not (on_base and on_head and on_head.causes and on_head.causes <= on_base.causes):
+            return False
+        if self.lost or on_base.passing & on_head.failing or on_base.files & {case.file for case in on_head.unloaded}:
+            return False
+        is_broken = on_base.unloaded or not on_base.passed or has_many_failures(on_base)
+        return bool(is_broken) or (self.has_only_old_failures and result.is_runner_alone)
+
     @cached_property
     def renamed(self) -> dict[Test, Test]:
         """The new names of the tests that still pass with the same body, by their old names."""
@@ -181,9 +200,10 @@ class Comparison:
         on_mixed = self.with_old_tests.tally if self.with_old_tests else None
         if not on_mixed:
             return set()
-        failing = {test for test in on_mixed.failing if not on_mixed[test].is_ambiguous}
         on_head = self.head.tally
-        return failing - on_head.failing - on_head.flaky if on_head else failing
+        if not on_head:
+            return on_mixed.failing
+        return {test for test in on_mixed.failing - on_head.flaky if on_mixed[test].bad > on_head[test].bad}
 
     def is_edited(self, test: Test) -> bool:
         """Return whether the text of an old test has changed."""

@@ -23,6 +23,14 @@ _NAMED_TEST = re.compile(
     r"|(?:await )?(?:test|it)(?:\.\w+)* ?\(\s*(?P<quote>['\"`])(?P<title>.*?)(?<!\\)(?P=quote))"
 )
 _DECLARATIONS = ("function_definition", "function_declaration", "call_expression")
+_TEST_STATEMENTS = (
+    "function_definition",
+    "function_declaration",
+    "class_definition",
+    "decorated_definition",
+    "expression_statement",
+)
+_IMPORTS = ("import_statement", "import_from_statement")
 _TEXTS = ("comment", "string", "template_string", "raw_string_literal")
 _ASSERTION = re.compile(r"(?!#|//).*(assert|expect|should|raises|require\.|\bt\.\w+\()")
 _DOCTEST = re.compile(r"(?m)^[ \t]*+>>> (.*(?:\n[ \t]*+\.\.\. .*)*)((?:\n[ \t]*+(?!>>>|\"{3}|'{3}|`{3})\S.*)*)")
@@ -72,6 +80,39 @@ def find_tests(text: str, path: str = "") -> dict[str, set[Body]]:
         name = match["name"] or re.sub(r"\\(.)", r"\1", match["title"])
         tests.setdefault(name, set()).add(_body(body))
     return tests
+
+
+def only_adds_tests(path: str, old: str, new: str) -> bool:
+    """Return whether a test file's new text is the old one with further tests, and imports of names for them."""
+    grammar = grammar_of(path)
+    old_tests = find_tests(old).keys()
+    old_words = set(re.findall(r"[\w$]+", old))
+
+    def list_tokens(text: str) -> list[str] | None:
+        root = parse(grammar, text.encode(errors="replace")) if grammar else None
+        if not root or root.has_error:
+            return None
+        tokens = []
+        pending = [(root, 0)]
+        while pending:
+            node, depth = pending.pop()
+            code = (node.text or b"").decode(errors="replace")
+            tests = find_tests(code) if node.type in _TEST_STATEMENTS else {}
+            if tests and old_tests.isdisjoint(tests) and old_words.isdisjoint(re.findall(r"(?m)^class (\w+)", code)):
+                continue
+            if node.type in _IMPORTS:
+                module = node.child_by_field_name("module_name") or node.child_by_field_name("source")
+                origin = (module.text or b"").decode(errors="replace") if module else ""
+                words = set(re.findall(r"[\w$*]+", code.replace(origin, "", 1))) - {"from", "import"}
+                tokens += [f"{origin} {word}" for word in sorted(words & {*old_words, "*", "as"})]
+            elif node.children and node.type not in _TEXTS:
+                pending += [(child, depth + 1) for child in node.children]
+            elif node.type != "comment" and code.strip():
+                tokens.append(f"{depth} {code}")
+        return tokens
+
+    old_tokens = list_tokens(old)
+    return old_tokens is not None and old_tokens == list_tokens(new)
 
 
 def _find_enclosing(root: Node, name_end: int) -> Node | None:

@@ -32,9 +32,8 @@ _CONFIGURATION = re.compile(
 )
 
 
-def about_diff(changes: Changes, recipe: Recipe, *, reported: Collection[str] = ()) -> list[Finding]:
+def about_diff(changes: Changes, reading: "DiffReading", *, reported: Collection[str] = ()) -> list[Finding]:
     """`reported` are the test files for which other findings say what has become of each old test."""
-    reading = _Reading(changes, recipe)
     removed = reading.removed_lines
     deleted = [path for path, change in changes.tests.items() if change.status == "D"]
     findings = [] if changes.tests else [Finding("no_tests")]
@@ -63,12 +62,7 @@ def about_diff(changes: Changes, recipe: Recipe, *, reported: Collection[str] = 
     return findings + [Finding.about(kind, paths) for kind, paths in groups.items() if paths]
 
 
-def list_changed_configuration(changes: Changes, recipe: Recipe) -> set[str]:
-    """Return the changed files that may configure a check."""
-    return _Reading(changes, recipe).configuration
-
-
-class _Reading:
+class DiffReading:
     """What one pass over the old and new texts of a change finds. Names are mapped to their files."""
 
     def __init__(self, changes: Changes, recipe: Recipe) -> None:

@@ -4,12 +4,13 @@ import re
 
 from postroom.verify.recipe import Recipe, is_test
 
+_NO_BUILTIN = r"(?!'(NoneType|bool|int|float|str|bytes|list|tuple|dict|set|generator)')"
 _MISSING_API = re.compile(
     r"\b(ImportError|ModuleNotFoundError|Cannot find module|does not provide an export)\b"
-    r"|AttributeError: (?!'(NoneType|bool|int|float|str|bytes|list|tuple|dict|set)' )"
-    r".*(has no|does not have the) attribute"
+    rf"|AttributeError: ({_NO_BUILTIN}.*(has no|does not have the) attribute|__\w+__$)"
+    rf"|TypeError: [^']*{_NO_BUILTIN}'[\w.]+' (object (is not|does ?n|can)|has no|is not|and ')"  # a special method
     r"|TypeError: .*(unexpected keyword argument|positional arguments? but|takes no arguments)"
-    r"|\bis not a (function|constructor)\b"
+    r"|\bis not a (function|constructor)\b|TypeError: (?!undefined )[\w.]+ (is )?not ((async )?iterable|disposable)"
 )
 _PYTHON_FRAME = re.compile(r'(?m)^ *File "(.+)", line \d+|^(\S.*\.py):\d+: ?(?:in \S+|\w+)?$')
 _SCRIPT_FRAME = re.compile(r"(?m)^ *(?:at|\u276f) (?:.* \(?)?([^\s()]+\.\w+):\d+:\d+\)?$")

@@ -1,16 +1,13 @@
 """Give each test file exactly one status."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal
 
-from postroom.git import objects
-from postroom.git.listings import Listings
-from postroom.git.repository import Git
 from postroom.verify.evidence.changes import Changes
-from postroom.verify.evidence.declarations import declares_tests, find_tests, is_source
+from postroom.verify.evidence.declarations import declares_tests, find_tests
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.recipe import Recipe, covers, is_checked, is_test, reason_to_leave_out
+from postroom.verify.recipe import Recipe, covers, is_checked, reason_to_leave_out
 from postroom.verify.setups import is_test_module
 
 
@@ -31,23 +28,12 @@ def account_test_files(changes: Changes, recipe: Recipe, tallies: Mapping[str, T
     reported.discard("")
     entries = {path: FileEntry(path, "reported") for path in reported}
 
-    unreported = {path for path in Listings(changes.git).files(changes.head) if is_test(path, recipe)} - reported
-    for path, text in find_test_files(changes.git, changes.head, unreported).items():
-        if path not in changes.code and not is_mixin(path, text, recipe, tallies):
+    for path, text in changes.texts.items():
+        if path not in reported and declares_tests(path, text) and not is_mixin(path, text, recipe, tallies):
             entries[path] = _unreported(path, recipe, tallies, is_changed=path in changes.tests)
     for path in changes.tests_not("D"):
         entries.setdefault(path, FileEntry(path, "support"))
     return [entries[path] for path in sorted(entries)]
-
-
-def find_test_files(git: Git, commit: str, paths: Collection[str]) -> dict[str, str]:
-    """Return those of a commit's files that declare tests, with their text."""
-    blobs = {}
-    for path, entry in Listings(git).entries(commit).items():
-        if path in paths and entry.mode.startswith("100") and is_source(path):
-            blobs[path] = entry.id
-    texts = zip(blobs, objects.read_texts(git, list(blobs.values())), strict=True)
-    return {path: text for path, text in texts if declares_tests(path, text)}
 
 
 def is_mixin(path: str, text: str, recipe: Recipe, tallies: Mapping[str, Tally]) -> bool:

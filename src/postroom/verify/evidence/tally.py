@@ -90,9 +90,10 @@ class Tally:
         self.skipped = outcomes["skipped"]
         self.failing = {test for test, counts in self.tests.items() if counts.bad}
         self.flaky = {test for test, counts in self.tests.items() if counts.is_flaky and not counts.bad}
-        self.passing = {
-            test for test, counts in self.tests.items() if counts.passed and not (counts.bad or counts.is_ambiguous)
-        }
+        self.passing = {test for test, counts in self.tests.items() if counts.passed and not counts.bad}
+        self.causes = {cause.partition("\n")[0] for test in self.failing for cause in self[test].signatures}
+        """The first lines of its failures."""
+        self.causes.update(signature(case.message.replace(case.file, "")).partition("\n")[0] for case in self.unloaded)
 
     def __getitem__(self, test: Test) -> Counts:
         return self.tests.get(test) or Counts()

@@ -1,0 +1,120 @@
+"""The facts of a change with the runs that have followed, arranged by check. No I/O."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from postroom.core.checks import Check
+from postroom.verify import flaky
+from postroom.verify.coverage.lines import LineSurvey
+from postroom.verify.evidence.comparison import Comparison, TreeResult
+from postroom.verify.evidence.facts import Facts
+from postroom.verify.evidence.samples import Sampler
+from postroom.verify.evidence.tally import Tally
+from postroom.verify.model import CheckResult, Verification
+from postroom.verify.recipe import covers
+from postroom.verify.runs import FinishedRun, Tree
+
+
+@dataclass(frozen=True)
+class Observations:
+    """What the plan decides from, and the report is written from."""
+
+    facts: Facts
+    history: Sequence[FinishedRun] = ()
+
+    def after(self, finished: FinishedRun) -> "Observations":
+        return Observations(self.facts, [*self.history, finished])
+
+    @cached_property
+    def latest(self) -> dict[tuple[Tree, str], CheckResult]:
+        """The last result of each check on each tree."""
+        latest = {}
+        for run, results, _ in self.history:
+            for name, result in results.items():
+                latest[run.tree, name] = result
+                if run.tree is Tree.WITHOUT_FIX:
+                    latest.pop((Tree.CONTROL, name), None)  # that was the control of other tests
+        return latest
+
+    @cached_property
+    def head(self) -> Verification:
+        """The results on the change, with what later runs on the same files have added."""
+        results = dict(self.facts.head.results)
+        for (tree, name), result in self.latest.items():
+            if tree is Tree.PAST_OLD_FAILURES and result.is_watched and not result.has_passed:
+                results[name] = flaky.after(results[name], result)
+            elif tree is Tree.CONTROL:
+                results[name] = flaky.with_flaky_tests(results[name], seen_in=result)
+        return replace(self.facts.head, results=results)
+
+    @cached_property
+    def comparisons(self) -> dict[str, Comparison]:
+        checks = [check for check in self.facts.recipe.checks if check.name in self.head.results]
+        return {check.name: self._compare(check) for check in checks}
+
+    @property
+    def failed(self) -> list[Comparison]:
+        """The checks that fail, other than only in what fails on the base too."""
+        return [self.comparisons[name] for name in self.head.failures if not self.comparisons[name].is_excused]
+
+    @property
+    def base_tallies(self) -> dict[str, Tally]:
+        return {name: comparison.base_tally for name, comparison in self.comparisons.items() if comparison.base_tally}
+
+    @cached_property
+    def samplers(self) -> dict[str, Sampler]:
+        """For the checks in which a sample can spare a whole run of the base."""
+        facts = self.facts
+        names = facts.tallies.keys() - facts.stored_on_base if facts.compare and facts.changes.all else ()
+        samplers = {check.name: Sampler(check, facts) for check in facts.recipe.checks if check.name in names}
+        return {name: sampler for name, sampler in samplers.items() if sampler.is_possible}
+
+    def survey_lines(self) -> LineSurvey:
+        changes = self.facts.changes
+        return LineSurvey(
+            self.facts.sources,
+            recipe=self.facts.recipe,
+            head=self.head,
+            has_passed=not self.failed,
+            history=self.history,
+            test_texts=changes.texts,
+            changed_tests=changes.tests_not("D"),
+        )
+
+    def _compare(self, check: Check) -> Comparison:
+        facts = self.facts
+        name = check.name
+        old_texts = facts.changes.old_texts
+        new_texts = facts.changes.new_texts
+        base = self.latest.get((Tree.BASE, name))
+        sampled = self.samplers[name].find_base(self.history) if name in self.samplers and not base else None
+        head = _tally(self.head.results[name], new_texts)
+        assert head
+        return Comparison(
+            check=name,
+            head=head,
+            base=_tally(sampled.result if sampled else base, old_texts),
+            not_on_base=sampled.not_run if sampled else None,
+            without_fix=_tally(self.latest.get((Tree.WITHOUT_FIX, name)), new_texts),
+            alone=_tally(self.latest.get((Tree.CONTROL, name)), new_texts),
+            with_old_tests=_tally(self.latest.get((Tree.OLD_TESTS, name)), old_texts),
+            base_name=facts.change.base.name if facts.compare else "",
+            changed=facts.changes.tests.keys(),
+            moved={file.old_path: file.path for file in facts.renames},
+            edited={file.path for file in facts.renames if file.blob != file.old_blob},
+            has_other_tests=any(_overlap(check, other) for other in facts.recipe.checks if other.name in facts.tallies),
+            old_declarations=facts.old_declarations,
+            new_declarations=facts.new_declarations,
+            excuses_many=not facts.recipe.ci,
+        )
+
+
+def _overlap(check: Check, other: Check) -> bool:
+    return covers(other, f"{check.directory}/") or covers(check, f"{other.directory}/")
+
+
+def _tally(result: CheckResult | None, texts: Mapping[str, str]) -> TreeResult | None:
+    if not result:
+        return None
+    return TreeResult(result, Tally(result.report, texts) if result.report else None)

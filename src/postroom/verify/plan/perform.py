@@ -1,0 +1,114 @@
+"""Read the facts of a change, and perform the runs that the plan asks for."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from postroom.git.edits import commit_edited
+from postroom.verify.ci_record import CiProofs
+from postroom.verify.coverage.confirmation import insert_crashes
+from postroom.verify.coverage.diff import read_diff
+from postroom.verify.coverage.lines import list_measurable
+from postroom.verify.coverage.measuring import measure_check
+from postroom.verify.coverage.sources import Source, read_sources
+from postroom.verify.evidence.changes import Changes
+from postroom.verify.evidence.diff_findings import DiffReading
+from postroom.verify.evidence.facts import ChangeToCheck, Facts
+from postroom.verify.evidence.model import Finding
+from postroom.verify.evidence.roles import is_plainly_test
+from postroom.verify.evidence.submodule_findings import about_submodules
+from postroom.verify.executor import FULL_DISK
+from postroom.verify.hangs import hang_limit_s
+from postroom.verify.model import CheckResult, Verification
+from postroom.verify.runs import FinishedRun, Run, Tree
+from postroom.verify.verifier import Verifier
+
+
+def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *, compare: bool) -> Facts:
+    """`head` is what `verifier` has found for the change."""
+    base = change.base.commit
+    changes = Changes.read(verifier.git, base, change.commit, verifier.recipe, head.results.values())
+    has_red_linter = any(result.diagnostics for result in head.results.values())
+    return Facts(
+        change=change,
+        recipe=verifier.recipe,
+        head=head,
+        compare=compare,
+        changes=changes,
+        diff=DiffReading(changes, verifier.recipe),
+        has_fix=changes.has_fix(),
+        sources=read_changed_sources(verifier, change, changes),
+        renames=read_diff(verifier.git, base, change.commit) if has_red_linter else [],
+        stored_on_base=list(verifier.stored(base).results) if compare else [],
+        notes=[*_about_recipe(verifier), *about_submodules(changes)] if compare else _about_recipe(verifier),
+    )
+
+
+def read_changed_sources(verifier: Verifier, change: ChangeToCheck, changes: Changes) -> list[Source]:
+    """Return the changed files, except for those that plainly belong to the tests."""
+    tests = [path for path in changes.tests if is_plainly_test(path, changes.texts.get(path, ""), verifier.recipe)]
+    return read_sources(
+        verifier.git, base=change.base.commit, commit=change.commit, numbered_as=change.merge_of, tests=tests
+    )
+
+
+def perform(run: Run, verifier: Verifier, facts: Facts) -> FinishedRun:
+    """Evidence never blocks, so a tree that cannot be checked out is only noted."""
+    try:
+        return FinishedRun(run, _run(run, replace(verifier, samples=run.samples), facts))
+    except OSError as error:
+        if any(message in str(error) for message in FULL_DISK):
+            raise
+        return FinishedRun(run, {}, verifier.sanitize(str(error))[:200])
+
+
+def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult]:
+    commit = _commit_for(run, facts)
+    if run.tree is Tree.BASE:
+        return verifier.verify_base(commit, only=run.only).results
+    if run.tree is Tree.CONTROL:
+        return verifier.verify_twice(commit, name=run.tree, only=run.only).results
+
+    results = facts.head.results
+    verifier = verifier.past_failed_tests({name: results[name] for name, files in run.only.items() if not files})
+    if run.tree in (Tree.COVERAGE, Tree.COVERAGE_OF_FILES):
+        [check] = [check for check in facts.recipe.checks if check.name in run.only]
+        wanted = list_measurable(facts.sources)
+        result, _ = measure_check(verifier, check, commit, wanted=wanted, test_files=run.only[check.name])
+        return {check.name: result}
+    if run.tree in (Tree.WITHOUT_FIX, Tree.OLD_TESTS):
+        usual_s = max(results[name].command.duration_s for name in run.only)
+        limit_s = hang_limit_s(usual_s, may_build_more=not facts.head.is_clean)
+        verifier = replace(verifier, check_limit_s=limit_s)
+    return verifier.verify(commit, name=run.tree, only=run.only).results
+
+
+def _commit_for(run: Run, facts: Facts) -> str:
+    changes = facts.changes
+
+    def plant(path: str, content: bytes) -> bytes:
+        return insert_crashes(content, run.crashes[path])
+
+    match run.tree:
+        case Tree.BASE | Tree.SAMPLE:
+            return changes.base
+        case Tree.WITHOUT_FIX:
+            return changes.without_fix(facts.test_tools)
+        case Tree.OLD_TESTS:
+            return changes.with_old_tests()
+        case Tree.CRASHES:
+            return commit_edited(changes.git, changes.head, list(run.crashes), plant)
+    return changes.head
+
+
+def _about_recipe(verifier: Verifier) -> list[Finding]:
+    recipe = verifier.recipe
+    config = verifier.shell.isolation.config
+    findings = []
+    change = CiProofs(config.data, config.repository, config.name).find_change(recipe)
+    if change and change.problems:
+        findings.append(Finding.about("recipe_outdated", change.paths, output="\n".join(change.problems)))
+    elif change:
+        findings.append(Finding.about("recipe_unproved", change.paths))
+    if names := recipe.list_omissions(verifier.git, recipe) if recipe.list_omissions else []:
+        findings.append(Finding.about("ci_checks_not_run", names=names))
+    return findings

@@ -1,0 +1,64 @@
+"""The runs that may follow the checks of a change. `plan/decide.py` chooses them."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import NamedTuple
+
+from postroom.verify.executor import Selection
+from postroom.verify.model import CheckResult
+from postroom.verify.watching.watch import Sample
+
+
+class Tree(StrEnum):
+    """What a run checks. The value is its name in logs and reports."""
+
+    CHANGE = "the change"
+    BASE = "the base"
+    PAST_OLD_FAILURES = "the change, going on after the old failures"
+    COVERAGE_OF_FILES = "some test files, with coverage"
+    COVERAGE = "the change, with coverage"
+    CRASHES = "the change, with crashes on the lines that did not run"
+    OLD_TESTS = "the change with the old tests"
+    SAMPLE = "some tests of the base"
+    WITHOUT_FIX = "the code without the fix (new tests should fail)"
+    CONTROL = "the change, with only the changed test files"
+
+
+REASONS = {
+    Tree.CHANGE: "to get the verdict, and the lines that run",
+    Tree.BASE: "to tell old failures from new ones, and to find lost tests",
+    Tree.PAST_OLD_FAILURES: "to see whether an old failure hides a new one",
+    Tree.COVERAGE_OF_FILES: "to measure the lines, which the first run could not",
+    Tree.COVERAGE: "to measure the lines that the changed tests do not run",
+    Tree.CRASHES: "to rule out that those lines have run unseen",
+    Tree.OLD_TESTS: "to see whether an expectation has changed",
+    Tree.SAMPLE: "to find lost and skipped tests",
+    Tree.WITHOUT_FIX: "to see whether the new tests need the fix",
+    Tree.CONTROL: "to rule out that they have failed only for lack of the other tests",
+}
+
+
+@dataclass(frozen=True)
+class Run:
+    """Some checks on one tree."""
+
+    tree: Tree
+    only: Selection
+    samples: Mapping[str, Sample] = field(default_factory=dict)
+    """For the checks that run single test functions, and list the others."""
+    crashes: Mapping[str, Sequence[tuple[int, bytes]]] = field(default_factory=dict)
+    """By file, the offsets at which code is inserted, and that code."""
+
+
+class FinishedRun(NamedTuple):
+    """A run, and the result of each of its checks."""
+
+    run: Run
+    results: Mapping[str, CheckResult]
+    error: str = ""
+    """Why its tree could not be checked out. It then has no results."""
+
+
+def find_finished(history: Sequence[FinishedRun], run: Run) -> FinishedRun:
+    return next(finished for finished in history if finished.run == run)
