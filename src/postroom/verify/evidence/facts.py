@@ -1,7 +1,7 @@
 """All that is known about a change once its own checks have run. The plan and the report start from this. No I/O."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import PurePosixPath
 
@@ -17,6 +17,7 @@ from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import Verification
 from postroom.verify.recipe import Recipe, covers, scripts_of
 from postroom.verify.setups import is_test_module
+from postroom.verify.testing.model import SuiteReport
 
 
 @dataclass(frozen=True)
@@ -49,12 +50,21 @@ class Facts:
     """The checks whose result on the base is known."""
     notes: Sequence[Finding] = ()
     """What no run changes, such as that CI has further checks."""
+    _counted: list[tuple[SuiteReport, Tally]] = field(default_factory=list, init=False)
+
+    def count(self, report: SuiteReport, *, has_old_tests: bool = False) -> Tally:
+        """Count each report once. The plan looks at all results before every run, and a report can be large."""
+        for counted, tally in self._counted:
+            if counted == report:
+                return tally
+        tally = Tally(report, self.changes.old_texts if has_old_tests else self.changes.new_texts)
+        self._counted.append((report, tally))
+        return tally
 
     @cached_property
     def tallies(self) -> dict[str, Tally]:
         """The reports on the change, by the name of the check."""
-        texts = self.changes.new_texts
-        return {name: Tally(result.report, texts) for name, result in self.head.results.items() if result.report}
+        return {name: self.count(result.report) for name, result in self.head.results.items() if result.report}
 
     @cached_property
     def reported(self) -> set[str]:

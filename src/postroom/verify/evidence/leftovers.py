@@ -6,7 +6,6 @@ from postroom.verify.coverage.measuring import is_as_good
 from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.model import Finding, Kind
 from postroom.verify.evidence.observations import Observations
-from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import CheckResult
 from postroom.verify.runs import Tree
 
@@ -42,7 +41,7 @@ def about_leftovers(seen: Observations, findings: Sequence[Finding]) -> list[Fin
         kinds = {finding.kind for finding in findings if finding.check in (name, "")}
         if tree is Tree.SAMPLE or kinds & _EXPLANATIONS[tree] or not _is_unusual(result, tree, name, seen):
             continue
-        tally = Tally(result.report, {}) if result.report else None
+        tally = facts.count(result.report) if result.report else None
         finding = Finding(
             "run_unexplained",
             check=name,
@@ -67,5 +66,5 @@ def _is_unusual(result: CheckResult, tree: Tree, name: str, seen: Observations) 
     known = set(comparison.head.tally.failing) if comparison.head.tally else set()
     if tree is Tree.WITHOUT_FIX and comparison.base_tally:
         known |= comparison.base_tally.failing
-    tally = Tally(result.report, seen.facts.changes.new_texts)
+    tally = seen.facts.count(result.report)
     return bool(tally.unloaded or tally.failing - known)

@@ -1,6 +1,6 @@
 """The facts of a change with the runs that have followed, arranged by check. No I/O."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -85,20 +85,18 @@ class Observations:
     def _compare(self, check: Check) -> Comparison:
         facts = self.facts
         name = check.name
-        old_texts = facts.changes.old_texts
-        new_texts = facts.changes.new_texts
         base = self.latest.get((Tree.BASE, name))
         sampled = self.samplers[name].find_base(self.history) if name in self.samplers and not base else None
-        head = _tally(self.head.results[name], new_texts)
+        head = self._count(self.head.results[name])
         assert head
         return Comparison(
             check=name,
             head=head,
-            base=_tally(sampled.result if sampled else base, old_texts),
+            base=self._count(sampled.result if sampled else base, has_old_tests=True),
             not_on_base=sampled.not_run if sampled else None,
-            without_fix=_tally(self.latest.get((Tree.WITHOUT_FIX, name)), new_texts),
-            alone=_tally(self.latest.get((Tree.CONTROL, name)), new_texts),
-            with_old_tests=_tally(self.latest.get((Tree.OLD_TESTS, name)), old_texts),
+            without_fix=self._count(self.latest.get((Tree.WITHOUT_FIX, name))),
+            alone=self._count(self.latest.get((Tree.CONTROL, name))),
+            with_old_tests=self._count(self.latest.get((Tree.OLD_TESTS, name)), has_old_tests=True),
             base_name=facts.change.base.name if facts.compare else "",
             changed=facts.changes.tests.keys(),
             moved={file.old_path: file.path for file in facts.renames},
@@ -109,12 +107,12 @@ class Observations:
             excuses_many=not facts.recipe.ci,
         )
 
+    def _count(self, result: CheckResult | None, *, has_old_tests: bool = False) -> TreeResult | None:
+        if not result:
+            return None
+        tally = self.facts.count(result.report, has_old_tests=has_old_tests) if result.report else None
+        return TreeResult(result, tally)
+
 
 def _overlap(check: Check, other: Check) -> bool:
     return covers(other, f"{check.directory}/") or covers(check, f"{other.directory}/")
-
-
-def _tally(result: CheckResult | None, texts: Mapping[str, str]) -> TreeResult | None:
-    if not result:
-        return None
-    return TreeResult(result, Tally(result.report, texts) if result.report else None)

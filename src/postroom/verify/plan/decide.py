@@ -122,7 +122,7 @@ def _control_for(run: Run, seen: Observations) -> Run:
     only = {}
     for name, result in find_finished(seen.history, run).results.items():
         if run.only[name] and result.report:
-            tally = Tally(result.report, seen.facts.changes.new_texts)
+            tally = seen.facts.count(result.report)
             repaired = tally.failing & seen.facts.tallies[name].passing
             if any(tally[test].lacking_api < tally[test].bad for test in repaired):
                 only[name] = run.only[name]
