@@ -5,11 +5,29 @@ To test another release, put its `src` on the PYTHONPATH.
 
 import argparse
 import os
+import shutil
+import subprocess
+import sys
 import time
 from collections import Counter, defaultdict
 from concurrent.futures import ProcessPoolExecutor
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from runners.oracle.story import Story, play
+
+PLANTS = {
+    "every failure is excused": (
+        "return on_head.failing == self.old_failures and not no_longer_passing",
+        "return True",
+    ),
+    "a held-back exit code is lost": ("if recording.hides_failure and result.has_passed:", "if False:"),
+    "the fix is not undone": ("return changes.without_fix(facts.test_tools)", "return changes.head"),
+    "lost tests are not named": ("lost.add(test)", "pass"),
+    "an early end is not named": ('self._finding("ended_early", tests=tests,', 'self._finding("setup_reused",'),
+    "a run's files stay": ("if inventory.get(path) == stamp(status):", "if inventory:"),
+}
+"""Faults that the model has to find, each as code in `verify/` and its replacement."""
 
 
 def read_options() -> argparse.Namespace:
@@ -18,7 +36,26 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--seeds", type=int, help="the number of seeds (default: 20)")
     parser.add_argument("--jobs", type=int, default=(os.cpu_count() or 1) + 1, help="how many seeds run at once")
     parser.add_argument("--verbose", action="store_true", help="print the story of passing seeds too")
+    parser.add_argument("--plant", action="store_true", help="see whether the seeds find each planted fault")
     return parser.parse_args()
+
+
+def find_plant(name: str, seeds: range) -> bool:
+    """Play seeds against a copy of the source with one fault, until one of them fails."""
+    right, wrong = PLANTS[name]
+    with TemporaryDirectory() as folder:
+        source = shutil.copytree(Path(__file__).parents[1] / "src", Path(folder, "src"))
+        [file] = [file for file in source.glob("postroom/verify/**/*.py") if right in file.read_text()]
+        file.write_text(file.read_text().replace(right, wrong))
+        variables = os.environ | {"PYTHONPATH": f"{source}:{os.environ['PYTHONPATH']}"}
+        for seed in seeds:
+            command = [sys.executable, __file__, f"--seed={seed}"]
+            output = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=600).stdout
+            if output.startswith(f"seed {seed}: FAILED"):
+                print(f"{name}: {output.splitlines()[0]}", flush=True)
+                return True
+    print(f"{name}: not found", flush=True)
+    return False
 
 
 def play_seed(seed: int) -> Story:
@@ -31,6 +68,9 @@ def main() -> None:
     first, count = options.seed or 0, options.seeds or (20 if options.seed is None else 1)
     seeds, totals, failures = range(first, first + count), Counter(), defaultdict(list)
     with ProcessPoolExecutor(min(options.jobs, count)) as pool:
+        if options.plant:
+            found = list(pool.map(find_plant, PLANTS, [seeds] * len(PLANTS)))
+            raise SystemExit(not all(found))
         for seed, story in zip(seeds, pool.map(play_seed, seeds), strict=True):
             totals += story.totals
             for kind in story.faults:

@@ -217,6 +217,11 @@ class Agent:
         hidden = append(f"tests/test_idle{self.number}.py", "__test__ = False", "def test_idle(): pass")
         return self.random.choice([script, hidden])
 
+    @action(2)
+    def end_the_tests_early(self):
+        test = f'def test_{self.number}(): pytest.exit("no printer", returncode=0)'
+        return self._add_test(f"{test}\ndef test_{next(self.project.numbers)}(): assert 0")
+
     @action(1)
     def write_at_the_top(self):
         return f'cd "$OLDPWD"; {append(f"tool{self.number}.py", "syntax error")}'

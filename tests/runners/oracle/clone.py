@@ -41,7 +41,7 @@ class Result:
 
     def read(self, report):
         self.has_report = True
-        for case in ElementTree.parse(report).iter("testcase"):
+        for case in ElementTree.parse(report).iterfind(".//testcase[@name]"):
             name, tags = short_name(case.get("name")), {each.tag for each in case}
             if "error" in tags:
                 self.unloaded.add(name)
@@ -55,8 +55,8 @@ class Oracle:
     def __init__(self, repository):
         self.repository, self._results = repository, {}
 
-    def run(self, check, commit, *, tests_of=None, files=()):
-        """Check a commit, perhaps with the test files of another. If there are `files`, just those run.
+    def run(self, check, commit, *, tests_of=None, tools=(), files=()):
+        """Check a commit, perhaps with the test files and `tools` of another. If there are `files`, just those run.
 
         An idle file has no test for pytest, which would fail for that reason alone. A check in the root also
         covers the test files of other parts, but does not run them.
@@ -64,7 +64,7 @@ class Oracle:
         with tempfile.TemporaryDirectory(dir=self.repository.parent) as temporary:
             script = f"git clone -qn {self.repository} clone; mkdir home; cd clone; git checkout -q {commit}"
             if tests_of:
-                script += f"; git restore --source={tests_of} --staged --worktree '*tests/*'"
+                script += f"; git restore --source={tests_of} --staged --worktree '*tests/*' {' '.join(tools)}"
             sh(temporary, script)
             clone = Path(temporary, "clone")
             if not (clone / check.directory).is_dir():

@@ -38,6 +38,10 @@ class Change:
         patches = {path: sh(repository, f"{diff} -- {path}") for path in self.tests & self.having("M")}
         self.removed = {path: len(lines) for path, patch in patches.items() if (lines := REMOVED.findall(patch))}
         self.code = self.status.keys() - self.tests
+        requirements = sh(repository, f"{diff} -- '*requirements.txt'")
+        added, removed = (set(re.findall(rf"(?m)^[{sign}](\w+)=", requirements)) for sign in "+-")
+        self.tools = {path for path in self.code if path.endswith("requirements.txt") and added - removed}
+        """A new package may be a tool of the tests, so the code without the fix has it too."""
 
     def having(self, letters):
         return {path for path, letter in self.status.items() if letter in letters}
@@ -60,7 +64,8 @@ class Facts:
 
     @cached_property
     def unfixed(self):
-        return self.oracle.run(self.check, self.change.base, tests_of=self.change.head, files=self.new_files)
+        change = self.change
+        return self.oracle.run(self.check, change.base, tests_of=change.head, tools=change.tools, files=self.new_files)
 
     @cached_property
     def with_old_tests(self):
@@ -127,11 +132,13 @@ class Facts:
         if not is_good:
             return
         due = {kind: self.tests_for(kind) for kind in ("old_failures", "skipped_tests", "gone_tests") if head.listed}
-        if self.change.code and self.new_files and head.listed:
+        if self.change.code - self.change.tools and self.new_files and head.listed:
             new = head.passed - base.listed - self._broken(base)
             due["fails_without_fix"] = new & self.unfixed.failed
             is_only_prose = all(path.endswith(".md") for path in self.change.code)
             kind = "passes_either_way" if is_only_prose else "passes_without_fix"
+            if self.change.tools:
+                kind = "new_tests_unobserved"
             due[kind] = new & self.unfixed.passed if is_unproven else set()
         yield from ((kind, tests) for kind, tests in due.items() if tests)
 
@@ -148,11 +155,17 @@ class Judge:
         self.names = [finding["check"] for finding in self.findings if finding["kind"] in VERDICTS]
         """What Postroom calls the checks. Their verdicts come in the recipe's order."""
         self.is_good = all(each.verdict != "check_fails" for each in self.facts)
+        self.ends_early = any("Exit: no printer" in facts.head.output for facts in self.facts)
+        self.is_good &= not self.ends_early
         stored = Run(**run | {"lease_id": "", "evidence": json.dumps(run["evidence"])})
         self.text = block([stored], commit=run["commit"][:7], base="main")
 
     def find_faults(self):
         run, passes = self.run, all(each.head.passes for each in self.facts)
+        if self.ends_early:  # the exit code then says nothing, not even about the tests that have failed before
+            if run["outcome"] == "done" and "ended_early" not in [finding["kind"] for finding in self.findings]:
+                yield "unsaid early end", ""
+            return
         if (run["outcome"] == "done") != self.is_good:
             yield f"{run['outcome']} against the oracle", ""
         if (run["check_exit_code"] == 0) != passes:

@@ -93,10 +93,11 @@ class Recipe:
         if build and self.has_top_level_check:
             command = f"{build} && {command}"
             prepare = ""
-        if HAS_CLEAN_CHECK and self.random.random() < 0.75:
+        is_only_watched = not HAS_CLEAN_CHECK or self.random.random() < 0.6
+        if not is_only_watched and self.random.random() < 0.75:
             command += REPORT_OPTION
         only = ""
-        if HAS_CLEAN_CHECK and self.random.random() < 0.6:
+        if not is_only_watched and self.random.random() < 0.6:
             only = f"{command} {{files}}"
         return Check(
             directory=part, setup=SETUP, prepare=prepare, command=command, only=only, environment=self.environment
