@@ -3,10 +3,12 @@
 import shutil
 import sys
 
+from postroom.core.markup import code_span, inert
 from postroom.sandbox.config import SandboxConfig
 from postroom.verify.api import verify
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
+from postroom.verify.summary import MARKS, Summary
 from runners.repositories import sh
 from standins import small_pytest
 
@@ -40,8 +42,8 @@ def check_change(shop, script, *, sandbox=False, **project):
 
 
 def lines(report):
-    summary = report.to_markdown().split("\n\n")[1]
-    return [line.removeprefix("- ") for line in summary.splitlines()]
+    """Return every line of a report, with its notes unfolded."""
+    return [f"{MARKS[line.level]} {line.text}" for line in Summary(report.findings, code_span, inert).lines]
 
 
 def kinds(report):

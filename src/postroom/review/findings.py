@@ -6,7 +6,8 @@ from dataclasses import replace
 from postroom.review.intake import ReviewTest
 from postroom.review.opinions import shorten
 from postroom.review.reproduction import Outcome, Reproducer
-from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, Finding, Kind
+from postroom.verify.evidence.declarations import find_tests
+from postroom.verify.evidence.model import FAILING_REVIEW_TESTS, MAX_PATHS, Finding, Kind
 
 CONFIRMED: dict[str, Kind] = {"reproduced": "review_reproduced", "example": "review_example"}
 
@@ -22,6 +23,7 @@ def with_failing_test(finding: Finding, test: ReviewTest, outcome: Outcome, repr
         kind=CONFIRMED[outcome.status],
         test_file=test.path,
         test_source=test.source,
+        tests=list(find_tests(test.source, test.path))[:MAX_PATHS],
         output=sanitize(outcome.output),
         reason=outcome.unobserved,
         check=sanitize(outcome.check),

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from postroom.core.markup import code_block, code_span, inert, quote
 from postroom.verify.evidence.model import VERDICTS, Finding
-from postroom.verify.summary import MARKS, Detail, Summary
+from postroom.verify.summary import MARKS, Detail, Line, Summary, fold_notes
 
 MAX_DETAILS = 30_000
 
@@ -19,16 +19,23 @@ def render(
 ) -> str:
     """Return a heading, a list of the findings, the caller's `section`, and the outputs under a fold."""
     summary = Summary(findings, code_span, inert)
-    lines = [f"{MARKS[line.level]} {line.text}" for line in summary.lines]
     if not any(finding.kind in VERDICTS for finding in findings):
-        lines.insert(0, f"{MARKS['warning']} No check was run")
-    parts = [f"### {summary.heading(commit)}", "\n".join(f"- {line}" for line in [*lines, *more_lines])]
-    if section:
-        parts.append(section)
-    details = [*_details(summary.details), *more_details]
-    if details:
-        parts.append(fold("Details", *details))
-    return "\n\n".join(parts)
+        more_lines = [f"{MARKS['warning']} No check was run", *more_lines]
+    lines = []
+    for level, mark in MARKS.items():
+        lines += [Line(level, line.removeprefix(f"{mark} ")) for line in more_lines if line.startswith(mark)]
+        lines += [line for line in summary.lines if line.level == level]
+    links = [line for line in more_lines if not line.startswith(tuple(MARKS.values()))]
+    shown, hidden = fold_notes(lines, "under Details")
+    parts = [f"### {summary.heading(commit)}", _as_list(shown), *links, section]
+    details = [_as_list(hidden), *_details(summary.details), *more_details]
+    if any(details):
+        parts.append(fold("Details", *filter(None, details)))
+    return "\n\n".join(filter(None, parts))
+
+
+def _as_list(lines: Sequence[Line]) -> str:
+    return "\n".join(f"- {MARKS[line.level]} {line.text}" for line in lines)
 
 
 def fold(summary: str, *parts: str) -> str:

@@ -9,22 +9,21 @@ from postroom.verify.evidence.wording import SHOWN_REMARK
 Quote = Callable[[str], str]
 """Sets untrusted text apart."""
 
-MARKS = {"failure": "❌", "good": "✅", "warning": "⚠️", "note": "▫️"}
+MARKS: dict[Level, str] = {"failure": "❌", "warning": "⚠️", "good": "✅", "note": "▫️"}
 """By level, in the order in which findings are listed."""
+MAX_NOTE_LINES = 2
+MAX_NOTE_LENGTH = 140
 _IN_HEADING = ("merged", "clean_checkout")
 _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
 _FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
-_BESIDE_PROOF = {
-    "unloaded_without_fix": ("cannot run without the fix", "cannot run without the fix"),
-    "passes_either_way": ("passes with or without the fix", "pass with or without the fix"),
-}
-"""Beside a test that fails without the fix, these are only counted."""
+_ESSENTIAL = (*VERDICTS, "single_lines_not_run", "lines_partly_measured")
 
 
 class Line(NamedTuple):
     level: Level
     text: str
+    is_essential: bool = False
 
 
 class Detail(NamedTuple):
@@ -57,14 +56,14 @@ class Summary:
         lines: list[Line] = []
         follows_pass = False
         for finding in sorted(self._findings, key=_rank):
-            if finding.kind in _IN_OTHER_LINES or finding.pictures or self._is_folded(finding):
+            if finding.kind in _IN_OTHER_LINES or finding.pictures or finding.kind in _FOLDED:
                 continue
-            addition = self._on_base(finding) + self._other_new_tests(finding)
+            addition = self._on_base(finding)
             text = finding.describe(self._quote, self._prose) + addition
             is_plain_pass = finding.kind == "check_passes" and not addition
             if is_plain_pass and follows_pass:
                 text = f"{lines.pop().text}; {text}"
-            lines.append(Line(finding.level, text))
+            lines.append(Line(finding.level, text, finding.kind in _ESSENTIAL))
             follows_pass = is_plain_pass
         return lines
 
@@ -74,31 +73,15 @@ class Summary:
         return [
             Line(finding.level, finding.describe(self._quote))
             for finding in self._findings
-            if finding.kind in _IN_HEADING or finding.pictures or self._is_folded(finding)
+            if finding.kind in _IN_HEADING or finding.pictures or finding.kind in _FOLDED
         ]
 
     @property
     def details(self) -> list[Detail]:
         findings = [
-            finding for finding in self._findings if finding.output or finding.remark or self._is_folded(finding)
+            finding for finding in self._findings if finding.output or finding.remark or finding.kind in _FOLDED
         ]
         return [detail for finding in findings for detail in details_of(finding, self._quote)]
-
-    def _is_folded(self, finding: Finding) -> bool:
-        if finding.kind in _BESIDE_PROOF and finding.tests:
-            return any(other.kind == "fails_without_fix" for other in self._of_same_check(finding))
-        return finding.kind in _FOLDED
-
-    def _other_new_tests(self, finding: Finding) -> str:
-        if finding.kind != "fails_without_fix":
-            return ""
-        text = ""
-        for other in self._of_same_check(finding):
-            if other.kind in _BESIDE_PROOF and other.tests:
-                singular, plural = _BESIDE_PROOF[other.kind]
-                ending = f"test {singular}" if other.count == 1 else f"tests {plural}"
-                text += f"; {other.count:,} other new or changed {ending}"
-        return text
 
     def _on_base(self, finding: Finding) -> str:
         """Return what a check's exit code on the base adds to its verdict, unless the tests say more."""
@@ -116,6 +99,20 @@ class Summary:
         return [other for other in self._findings if other.check == finding.check]
 
 
+def fold_notes(lines: Sequence[Line], where: str) -> tuple[list[Line], list[Line]]:
+    """Return the lines to show, and the notes that are only counted there. `where` tells the reader how to see them."""
+    notes = [line for line in lines if line.level == "note"]
+    essential = "; ".join(note.text for note in notes if note.is_essential)
+    texts = [essential] if essential else []
+    texts += [note.text for note in notes if not note.is_essential and len(note.text) <= MAX_NOTE_LENGTH]
+    del texts[MAX_NOTE_LINES:]
+    hidden = [note for note in notes if not note.is_essential and note.text not in texts]
+    if hidden:
+        count = f"1 note {where}" if len(hidden) == 1 else f"{len(hidden):,} notes {where}"
+        texts.append(f"{texts.pop()} (+{count})" if texts else count)
+    return [line for line in lines if line.level != "note"] + [Line("note", text) for text in texts], hidden
+
+
 def details_of(finding: Finding, quote: Quote = str) -> list[Detail]:
     if finding.kind in ("review_remarks", "review_clean"):
         return [Detail("The reviewer says", finding.output, is_prose=True)]
@@ -130,7 +127,6 @@ def details_of(finding: Finding, quote: Quote = str) -> list[Detail]:
     return details
 
 
-def _rank(finding: Finding) -> int:
-    if finding.kind == "old_tests_not_compared":
-        return len(MARKS)
-    return -1 if finding.kind in VERDICTS else list(MARKS).index(finding.level)
+def _rank(finding: Finding) -> tuple[int, bool, bool]:
+    is_routine = finding.is_minor or finding.kind in ("passes_either_way", "old_tests_not_compared")
+    return list(MARKS).index(finding.level), finding.kind not in VERDICTS, is_routine

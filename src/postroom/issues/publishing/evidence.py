@@ -79,7 +79,7 @@ def collect(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str]
     if refused:
         lines.append(f"{MARKS['note']} The agent was refused {', '.join(map(code_span, refused))}")
     if pages_url:
-        lines.append(f"{MARKS['note']} [The run, with its log and cost]({pages_url}/runs/{run.id})")
+        lines.append(f"[The run, with its log and cost]({pages_url}/runs/{run.id})")
     if of_browser:
         details.append(browser_hosts.describe([code_span(host) for host in of_browser]))
     verb = "Reviewed" if run.is_review else "Written"

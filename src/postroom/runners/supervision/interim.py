@@ -184,7 +184,7 @@ class InterimReports:
                 advice.append(_EXCUSED)
         if verified.needs_target:
             advice.append(f"{verified.needs_target} {_TARGET_FOLLOWS}")
-        report = render(evidence, commit=commit[:7], verbose=bool(verified.objection))
+        report = render(evidence, commit=commit[:7], verbose=bool(verified.objection), all_notes=True)
         text = "\n\n".join(filter(None, [_IS_DATA, *advice, report]))
         if len(text) > MAX_REPORT:
             text = f"{text[:MAX_REPORT]}\n[cut: run the checks yourself for their whole output]"

@@ -39,7 +39,7 @@ from postroom.server.monitoring.model import Status
 from postroom.server.pages import markdown
 from postroom.server.pages.task_runners import TaskRunner, list_task_runners
 from postroom.server.services import Services
-from postroom.verify.summary import Summary
+from postroom.verify.summary import Summary, fold_notes
 
 FOLDER = Path(__file__).parent
 HEADERS = {
@@ -109,7 +109,7 @@ templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "f
 templates.filters |= {"dollars": dollars, "markdown": markdown.render, "code": markdown.with_code}
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
 templates.globals |= {"version": version("postroom"), "started": STARTED, "summarize": Summary}
-templates.globals["nonce"] = secrets.token_hex
+templates.globals |= {"nonce": secrets.token_hex, "fold_notes": fold_notes}
 
 
 def draw(template: str, values: dict[str, Any], code: int = 200) -> Response:

@@ -209,13 +209,23 @@ class Finding:
 
 
 def with_review(report: Sequence[Finding], review: Sequence[Finding]) -> list[Finding]:
-    """Join both. The test of a fixed regression is meant to pass on the base, so that is no warning."""
-    fixed = {finding.test_file for finding in review if finding.kind == "review_fixed"}
+    """Join both. The test of a fixed regression is meant to pass on the base, so only the review speaks of it."""
+    fixed = {finding.test_file: finding.tests for finding in review if finding.kind == "review_fixed"}
     findings = []
     for finding in report:
-        is_expected = finding.kind == "passes_without_fix" and finding.paths and fixed.issuperset(finding.paths)
-        findings.append(replace(finding, kind="passes_either_way") if is_expected else finding)
+        if finding.kind not in ("passes_without_fix", "passes_either_way") or fixed.keys().isdisjoint(finding.paths):
+            findings.append(finding)
+        elif paths := [path for path in finding.paths if path not in fixed]:
+            titles = {title for path in finding.paths for title in fixed.get(path, ())}
+            tests = [test for test in finding.tests if title_of(test) not in titles] or finding.tests
+            count = finding.count - len(finding.tests or finding.paths) + len(tests or paths)
+            findings.append(replace(finding, paths=paths, tests=tests, count=count))
     return [*findings, *review]
+
+
+def title_of(test: str) -> str:
+    """Return a test's name without its file, class or suite."""
+    return test.rpartition("::")[2].rpartition(" > ")[2]
 
 
 def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:
