@@ -6,7 +6,7 @@ from typing import Any
 
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
 from postroom.verify.evidence.comparison import Comparison, TreeResult, end_of
-from postroom.verify.evidence.linter_findings import LinterComparison, has_unlisted
+from postroom.verify.evidence.linter_findings import LinterComparison
 from postroom.verify.evidence.model import Finding, Kind
 from postroom.verify.evidence.tally import Tally, Test
 from postroom.verify.testing.reports import has_conventional
@@ -108,10 +108,12 @@ class CheckFindings:
         return self._finding("check_fails", tests=tests, reason=reason, output=self._head.output)
 
     def _verdict_on_linter(self, linter: LinterComparison) -> Finding:
+        if self._comparison.is_excused and linter.is_partial:
+            return self._finding("check_excused", reason="its findings are incomplete", output=self._head.output)
         if self._comparison.is_excused:
             return self._finding("check_excused", total=linter.old_count)
         names = [diagnostic.describe() for diagnostic in linter.new]
-        files = {diagnostic.file for diagnostic in linter.new}
+        files = {diagnostic.file for diagnostic in linter.new if diagnostic.file}
         return self._finding("check_fails", files, names=names, output=self._head.output)
 
     def _about_base(self) -> list[Finding]:
@@ -127,12 +129,9 @@ class CheckFindings:
         if self._head.result.command.is_over_limit:  # the base's failure does not explain that
             return []
         linter = self._comparison.linter
-        findings = []
         if not linter:
-            findings.append(self._finding("base_fails", output=base.output))
-            if has_unlisted(self._head.result.diagnostics or ()):
-                findings.append(self._finding("linter_cut"))
-            return findings
+            return [self._finding("base_fails", output=base.output)]
+        findings = []
         if linter.unclear_files:
             findings.append(self._finding("linter_unclear", linter.unclear_files))
         if not (linter.new or self._head.result.is_runner_alone):

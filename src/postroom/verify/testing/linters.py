@@ -16,7 +16,7 @@ _BELOW_HEADING = re.compile(r"\s+\d+(:\d+)?:?\s+(?P<message>[^\s|│].*)")
 """As ESLint lists a file's findings."""
 _EXCERPT = re.compile(r"\s*>?\s*\d*\s*[|│┃]|\s*\d+\s+[+-]")
 _REFERENCE_TO_LINE = re.compile(r"(?i)\b(line|ln)s? \d+|(?<=\w):\d+(:\d+)?\b")
-_COMPLAINT = re.compile(r"(?i)error|fail|exception|fatal|not found|[✖✗×]")  # noqa: RUF001
+_COMPLAINT = re.compile(r"(?i)error|fail|exception|fatal|not found|not shown|[✖✗×]")  # noqa: RUF001
 _ABOUT_LAYOUT = re.compile(r"(?i)reformat|unformatted|not (\w+ )?formatted|^diff in")
 """A formatter may give a position, but reports all mistakes of a file or passage as one."""
 _TOTAL = re.compile(r"(?i)\b(\d{1,9}) (?:error|problem|issue)")
@@ -43,7 +43,7 @@ class Diagnostic(NamedTuple):
     """The number of findings in a line that sums up. A linter may list only the first ones."""
 
     def describe(self) -> str:
-        return f"{self.file}: {self.message}" if self.message else self.file
+        return ": ".join(filter(None, [self.file, self.message]))
 
 
 def is_linter(command: str, output: str) -> bool:
