@@ -28,6 +28,7 @@ def test_files_are_sorted_by_their_paths(tmp_path):
 
 DOCTEST = 'def fee():\n    """\n    >>> fee()\n    {0}\n    """\n    return {0}\n'
 RUST = "mod tests {{\n    #[test]\n    fn fee() {{\n        assert_eq!(FEE, {0});\n    }}\n}}\n"
+VITEST = "export const fee = {0}\nif (import.meta.vitest) {{\n  it('fee', () => expect(fee).toBe({1}))\n}}\n"
 PROJECT = '[project]\nversion = "1"\ndependencies = ["six>=1"]\n'
 
 
@@ -37,6 +38,10 @@ PROJECT = '[project]\nversion = "1"\ndependencies = ["six>=1"]\n'
         ("cart.py", DOCTEST.format(1), DOCTEST.format(2), {"inline_tests_changed": ["cart.py: >>> fee()"]}),
         ("cart.py", DOCTEST.format(1), DOCTEST.format(1).replace("\n", "\r\n"), {}),
         ("lib.rs", RUST.format(1), RUST.format(2), {"inline_tests_changed": ["lib.rs: fee"]}),
+        ("cart.ts", VITEST.format(1, 1), VITEST.format(2, 2), {"inline_tests_changed": ["cart.ts: fee"]}),
+        ("cart.ts", VITEST.format(1, 1), VITEST.format("2 - 1", "\n1,\n").replace("'", '"'), {}),
+        ("CartTest.java", "add(1);\nassertTrue(ok);", "add(1);", {"removed_lines": []}),
+        ("CartTest.java", "add(1);\nassertTrue(ok);", "add(2);\nassertTrue(ok);", {}),
         ("cart.py", "a = 1", "a = b  # noqa: F821", {"suppressions": ["cart.py: noqa: F821"]}),
         ("cart.py", "a = c  # noqa: F821", "a = b  # noqa: F821", {}),
         ("cart.ts", "a()", "// @ts-ignore\na()", {"suppressions": ["cart.ts: @ts-ignore"]}),
@@ -64,5 +69,5 @@ def test_an_edit_is_named_as_what_it_is(tmp_path, path, old, new, warnings):
         sh(tmp_path, "git init -q; git add -A; git commit -qm edit")
     recipe = Recipe.of(Project(check="true"))
     changes = Changes.read(Git(tmp_path), "HEAD~", "HEAD", recipe)
-    findings = about_diff(changes, DiffReading(changes, recipe))
+    findings = about_diff(changes, DiffReading(changes, recipe), reported=[path])
     assert {finding.kind: finding.names for finding in findings if finding.level == "warning"} == warnings

@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.verify.evidence.declarations import find_tests, has_lost_assertions, only_adds_tests
+from postroom.verify.evidence.declarations import find_tests, only_adds_tests
 
 
 @pytest.mark.parametrize(
@@ -15,8 +15,8 @@ from postroom.verify.evidence.declarations import find_tests, has_lost_assertion
         ("CartTest.java", "  @Test\n  void total() {\n", "    assertTrue(total());\n", "  }\n"),
     ],
 )
-def test_an_assertion_counts_wherever_it_is_in_the_body(path, start, assertion, end):
-    assert has_lost_assertions(path, start + assertion + end, start + end)
+def test_a_body_goes_on_after_an_unindented_line(path, start, assertion, end):
+    assert find_tests(start + assertion + end, path) != find_tests(start + end, path)
 
 
 @pytest.mark.parametrize(

@@ -197,7 +197,8 @@ class Assessment:
             if comparison.head.tally and comparison.base_tally and mixed and mixed.tally:
                 unreported = self._changes.old_texts.keys() - comparison.base_tally.files - self._not_run
                 reported.update(self._covered(comparison, self._changes.tests.keys() - unreported))
-        return about_diff(self._changes, self._facts.diff, reported=reported)
+        others = self._observed_findings if self.has_passed else []
+        return about_diff(self._changes, self._facts.diff, reported=reported, others=others)
 
     @cached_property
     def _check_findings(self) -> list[Finding]:

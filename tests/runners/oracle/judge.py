@@ -37,6 +37,7 @@ class Change:
         self.tests = {path for path in self.status if "tests/" in path}
         patches = {path: sh(repository, f"{diff} -- {path}") for path in self.tests & self.having("M")}
         self.removed = {path: len(lines) for path, patch in patches.items() if (lines := REMOVED.findall(patch))}
+        self.edited_tests = set(re.findall(r"(?m)^-def (test_\d+).*assert", "\n".join(patches.values())))
         self.code = self.status.keys() - self.tests
         requirements = sh(repository, f"{diff} -- '*requirements.txt'")
         added, removed = (set(re.findall(rf"(?m)^[{sign}](\w+)=", requirements)) for sign in "+-")
@@ -109,6 +110,7 @@ class Facts:
             "new_failures": lambda: self._broken(head) - base.failed - base.unloaded,
             "old_failures": lambda: self._broken(head) & self._broken(base),
             "mended_tests": lambda: self._broken(base) & head.passed,
+            "lost_expectations": lambda: self.change.edited_tests,
             "gone_tests": lambda: base.passed - head.listed,
             "skipped_tests": lambda: base.passed & head.skipped,
             "fails_without_fix": lambda: self.unfixed.failed & head.passed,

@@ -8,12 +8,13 @@ from postroom.git.repository import Repository
 from postroom.runners.job import Job
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.workspaces.leaks import Search
-from postroom.verify.evidence.model import Finding
+from postroom.verify.evidence.model import Finding, title_of
 
 MAX_LEAKS = 20
 _ADVICE = {
     "passes_without_fix": "So they do not show that the problem is solved. Add a test that fails on the old code.",
     "old_tests_fail": "If the old expectation was right, restore it and fix the code. If not, say why in the result.",
+    "lost_expectations": "Restore the assertion with its expected value, or say in the result why it had to go.",
     "gone_tests": "If that is not intended, restore what was lost. Otherwise say why in the result.",
     "skipped_tests": "If that is not intended, make the test run again. Otherwise say why in the result.",
     "new_tests_skipped": "So it shows nothing. Make it run and pass, or say why not in the result.",
@@ -21,7 +22,7 @@ _ADVICE = {
 }
 
 
-_SETTLED_BY_NAMING = ("old_tests_fail", "gone_tests", "skipped_tests")
+_SETTLED_BY_NAMING = ("old_tests_fail", "lost_expectations", "gone_tests", "skipped_tests")
 """An author has no other reason to name an existing test than to say what became of it."""
 
 
@@ -33,7 +34,7 @@ def advise(finding: Finding) -> str:
 def is_explained(finding: Finding, description: str) -> bool:
     """Whether a description names each existing test that a finding is about or, without test names, each file."""
     if finding.tests:
-        names = [re.split("::| > ", test.partition("[")[0])[-1] for test in finding.tests]
+        names = [title_of(test.partition("[")[0]) for test in finding.tests]
     else:
         names = [path.rpartition("/")[2] for path in finding.paths]
     if finding.kind not in _SETTLED_BY_NAMING or not names or finding.count > len(names):

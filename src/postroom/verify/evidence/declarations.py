@@ -7,6 +7,7 @@ from tree_sitter import Node
 
 from postroom.verify.coverage.languages import grammar_of
 from postroom.verify.coverage.syntax import parse
+from postroom.verify.evidence.expectations import ParsedTests
 from postroom.verify.evidence.tally import Test
 
 Body = tuple[str, ...]
@@ -32,7 +33,6 @@ _TEST_STATEMENTS = (
 )
 _IMPORTS = ("import_statement", "import_from_statement")
 _TEXTS = ("comment", "string", "template_string", "raw_string_literal")
-_ASSERTION = re.compile(r"(?!#|//).*(assert|expect|should|raises|require\.|\bt\.\w+\()")
 _DOCTEST = re.compile(r"(?m)^[ \t]*+>>> (.*(?:\n[ \t]*+\.\.\. .*)*)((?:\n[ \t]*+(?!>>>|\"{3}|'{3}|`{3})\S.*)*)")
 
 
@@ -132,15 +132,12 @@ def _read_indented(text: str, start: re.Match[str]) -> str:
     return text[start.end() : end.start()]
 
 
-def has_lost_assertions(path: str, old: str, new: str) -> bool:
-    """Return whether a test that both texts have makes fewer assertions in the new one."""
-    before = find_tests(old, path)
-    after = find_tests(new, path)
-    return any(_count_assertions(after[name]) < _count_assertions(before[name]) for name in before.keys() & after)
-
-
 def find_edited_inline_tests(path: str, old: str, new: str) -> Iterator[str]:
-    """Yield the tests inside a source file that have lost a line: doctests, and Rust's unit tests."""
+    """Yield the tests inside a source file that have lost a line: doctests, and those of Rust and Vitest."""
+    if "import.meta.vitest" in old:
+        before = ParsedTests(path, old)
+        now = ParsedTests(path, new).words
+        yield from (name for name in before.assertions if name in now and before.words[name] - now[name])
     find = find_tests if path.endswith(".rs") else _find_doctests
     after = find(new)
     for name, old_bodies in find(old).items():
@@ -154,10 +151,6 @@ def _find_doctests(text: str) -> dict[str, set[Body]]:
     for source, expected in _DOCTEST.findall(text):
         examples.setdefault(f">>> {' '.join(source.split())}", set()).add(_body(expected))
     return examples
-
-
-def _count_assertions(bodies: set[Body]) -> int:
-    return sum(bool(_ASSERTION.match(line)) for body in bodies for line in body)
 
 
 def _body(text: str) -> Body:

@@ -4,14 +4,18 @@ import re
 from collections import Counter
 from collections.abc import Collection
 
+from postroom.verify.coverage.languages import grammar_of
 from postroom.verify.evidence import manifests
 from postroom.verify.evidence.changes import Changes
-from postroom.verify.evidence.declarations import find_edited_inline_tests, has_lost_assertions, is_source
-from postroom.verify.evidence.model import Finding, Kind
+from postroom.verify.evidence.declarations import find_edited_inline_tests, is_source
+from postroom.verify.evidence.expectations import find_lost_expectations
+from postroom.verify.evidence.line_findings import list_entries
+from postroom.verify.evidence.model import Finding, Kind, title_of
 from postroom.verify.recipe import Recipe, scripts_of
 from postroom.verify.setups import is_manifest
 
 _BLANK_OR_IMPORT = re.compile(r"$|import |from \S+ import |(const|let|var) .*= require\(")
+_ASSERTION = re.compile(r"(?i)\s*+(?!#|//).*(assert|expect|should)")
 _SUPPRESSION = re.compile(
     r"(?:#|//|/\*) *((?:ruff: |flake8: )?noqa\b(?:: ?\w+(?:, ?\w+)*)?|(?:type|pyright|ty): ?ignore(?:\[[\w, -]*\])?"
     r"|pylint: ?disable=[\w,-]*|nosec\b|pragma: ?no ?cover|nolint\b[:\w,]*|@ts-(?:ignore|nocheck|expect-error)"
@@ -32,11 +36,13 @@ _CONFIGURATION = re.compile(
 )
 
 
-def about_diff(changes: Changes, reading: "DiffReading", *, reported: Collection[str] = ()) -> list[Finding]:
+def about_diff(
+    changes: Changes, reading: "DiffReading", *, reported: Collection[str] = (), others: Collection[Finding] = ()
+) -> list[Finding]:
     """`reported` are the test files for which other findings say what has become of each old test."""
     removed = reading.removed_lines
     deleted = [path for path, change in changes.tests.items() if change.status == "D"]
-    findings = [] if changes.tests else [Finding("no_tests")]
+    findings = _about_expectations(reading, others) if changes.tests else [Finding("no_tests")]
     if removed:
         is_minor = all(path in reported for path in removed) and not reading.has_lost_assertions
         findings.append(Finding.about("removed_lines", removed, number=sum(removed.values()), is_minor=is_minor))
@@ -62,6 +68,18 @@ def about_diff(changes: Changes, reading: "DiffReading", *, reported: Collection
     return findings + [Finding.about(kind, paths) for kind, paths in groups.items() if paths]
 
 
+def _about_expectations(reading: "DiffReading", others: Collection[Finding]) -> list[Finding]:
+    """Leave out the tests whose previous version fails, since one of the `others` names them."""
+    failing = {title_of(test) for other in others if other.kind == "old_tests_fail" for test in other.tests}
+    losses = [lost for lost in reading.lost_expectations if lost.test not in failing]
+    if not losses:
+        return []
+    paths = {lost.path for lost in losses}
+    tests = {lost.test for lost in losses}
+    output = list_entries([lost.edit for lost in losses]) if len(losses) > 1 else ""
+    return [Finding.about("lost_expectations", paths, tests=tests, reason=losses[0].edit, output=output)]
+
+
 class DiffReading:
     """What one pass over the old and new texts of a change finds. Names are mapped to their files."""
 
@@ -76,6 +94,7 @@ class DiffReading:
         self.suppressions: dict[str, str] = {}
         self.removed_lines: dict[str, int] = {}
         self.has_lost_assertions = False
+        """Only for languages without a grammar."""
         paths = [*changes.code, *(path for path, change in changes.tests.items() if change.status == "M")]
         added_markers: dict[str, Counter[str]] = {}
         balance = Counter[str]()
@@ -92,6 +111,8 @@ class DiffReading:
                 added_markers[path] = Counter(_SUPPRESSION.findall(new))
                 added_markers[path].subtract(_SUPPRESSION.findall(old))
                 balance.update(added_markers[path])
+        test_texts = list(changes.read_texts(filter(is_source, changes.tests))) if self.removed_lines else []
+        self.lost_expectations = list(find_lost_expectations(test_texts))
         for path, markers in added_markers.items():
             for marker, count in markers.items():
                 if count > 0 and balance[marker] > 0:  # otherwise it has moved
@@ -103,7 +124,8 @@ class DiffReading:
         count = sum(count for line, count in lost.items() if not _BLANK_OR_IMPORT.match(line.strip()))
         if count:
             self.removed_lines[path] = count
-            self.has_lost_assertions |= has_lost_assertions(path, old, new)
+        if is_source(path) and not grammar_of(path):
+            self.has_lost_assertions |= any(map(_ASSERTION.match, lost))
 
     def _read_manifest(self, path: str, old: str, new: str) -> None:
         before = manifests.parse(path, old)

@@ -58,7 +58,7 @@ def _about_measured(files: Sequence[FileLines]) -> Finding:
         names = _describe(stretches)
         is_cut = len(names) > SHOWN_PATHS or sum(map(len, names)) > SHOWN_CHARACTERS
         return Finding.about(
-            kind, paths, names=names, number=covered, total=total, output=_list(names) if is_cut else ""
+            kind, paths, names=names, number=covered, total=total, output=list_entries(names) if is_cut else ""
         )
     if unmeasured := sum(count_lines(file.not_measured) for file in files):
         return Finding("lines_partly_measured", number=covered, total=total + unmeasured)
@@ -79,7 +79,7 @@ def _about_unmeasured(files: Sequence[FileLines]) -> Finding:
             whole_files.append(file.path)
             reasons.append(f"{file.path}: {file.reason}")
     names = [*_describe(stretches), *whole_files] if stretches else []
-    return Finding.about("lines_not_measured", [file.path for file in files], names=names, output=_list(reasons))
+    return Finding.about("lines_not_measured", [file.path for file in files], names=names, output=list_entries(reasons))
 
 
 def _count_covered(file: FileLines) -> int:
@@ -96,7 +96,7 @@ def _describe(stretches: Sequence[_Stretch]) -> list[str]:
     return [stretch.describe() for stretch in sorted(stretches, key=lambda stretch: stretch.rank)]
 
 
-def _list(entries: list[str]) -> str:
+def list_entries(entries: list[str]) -> str:
     shown = entries[:MAX_LISTED]
     if len(entries) > MAX_LISTED:
         shown.append(f"and {len(entries) - MAX_LISTED:,} more")
