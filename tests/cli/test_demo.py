@@ -48,9 +48,10 @@ def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
     trace = re.findall(r"^[\d:]{8}  (\w+) +(\S+)", said.partition("$ postroom trace")[2], re.MULTILINE)
     assert [what for what, _ in trace] == ["received", "created", "claimed", "ran", "failed", "claimed", "ran", "done"]
     assert re.search(r"are scripts.*KILL.*fails: AssertionError.*KILL.*passes.*\+    return round\(sum\(", said, re.S)
-    assert "in a clean checkout\n\n- ✅ `tests`: 3 tests pass\n- ✅ `Cart::test_empty_cart` fails without" in said
+    assert "with and without the fix" not in " ".join(said.split())
+    assert "- ✅ `tests`: 3 tests pass\n- ✅ `Cart::test_empty_cart` fails without" in said
     assert "✅ Fixed after a review, and `test_cents.py` now passes" in said
-    assert re.search(r"⚠️ Tests cover 1 of 2 changed lines. Not run: `cart.py:", said)
+    assert re.search(r"in a clean checkout\n\n- ⚠️ Tests cover 1 of 2 changed lines. Not run: `cart.py:", said)
     assert max(map(len, said.splitlines())) <= 80
     assert said.endswith(" postroom init\n")
     assert processes(short_path) == []

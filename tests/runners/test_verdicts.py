@@ -81,7 +81,7 @@ async def test_a_setup_that_cannot_be_repeated_follows_a_manifest(rig, begin, fi
         script, setup=f"{first} && cp requirements.txt out", clean_check=False, reuse_workspace=True, falls_back=True
     )
     assert (run.outcome, run.rounds) == ("done", 1), run.note
-    assert lines[:2] == ["✅ `tests`: 2 tests pass", "✅ `test_installed` fails without the fix"]
+    assert lines[1:3] == ["✅ `tests`: 2 tests pass", "✅ `test_installed` fails without the fix"]
     assert "lib/notes" not in str(lines)
     assert ((await rig.runners.read_log(run.id)).count("trying again"), run.warnings) == (1, [])
     assert sh(run.workspace, "ls lib; cat requirements.txt; git status --short") == "notes\nnew"
@@ -127,7 +127,7 @@ async def test_a_follow_up_has_its_evidence_where_setup_cannot_be_repeated(rig, 
     await rig.finish(await rig.create(subject="cart"))
     script = FIX + add_test("test_total", "assert cart.total == 2")
     run, lines = await begin(script, subject="cart", falls_back=True, **settings)
-    assert (run.outcome, lines[:2]) == ("done", ["✅ `tests`: 2 tests pass", "✅ `test_total` fails without the fix"])
+    assert (run.outcome, lines[1:3]) == ("done", ["✅ `tests`: 2 tests pass", "✅ `test_total` fails without the fix"])
     assert "setup failed" not in str(lines)
 
 
@@ -156,9 +156,9 @@ async def test_removed_assertions_and_a_skipped_test_are_named_and_the_agent_is_
     sh(rig.shop, add_test("test_tax", "pass") + "git commit -qam tax")
     script = "sed -i -e '/< 9/d' -e 's/^def test_tax/@__import__(\"pytest\").mark.skip\\n&/' test_cart.py\n"
     run, lines = await begin(FIX + script + add_test("test_total", "assert cart.total == 2"))
-    assert lines[0] == "✅ `tests`: 2 tests pass (1 skipped)"
+    assert lines[2] == "✅ `tests`: 2 tests pass (1 skipped)"
     assert "⚠️ `test_tax` passed on `main`, and is now skipped" in lines
-    assert "⚠️ Removes or changes 1 line of existing tests (`test_cart.py`)" in lines
+    assert "⚠️ An expectation is gone from `test_zero`: `test_cart.py, line 4: assert cart.total < 9 → removed`" in lines
     assert (run.rounds, "test_tax passed on main" in rig.prompts[1]) == (2, True)
 
 
@@ -171,8 +171,8 @@ async def test_each_check_has_its_verdict_and_an_uncovered_file_is_named(rig, be
     _, lines = await begin(f"echo > web/a.js; echo > web/a.py; {FIX}", checks=checks, unchecked=["web/*.js"])
     assert lines[:3] == [
         "❌ `lint` fails; `main` fails too, perhaps for another reason: the outputs cannot be compared",
-        '✅ `test "$MODE" = "a b"` passes',
         "⚠️ No check covers `cart.py`, `web/a.js`",
+        '✅ `test "$MODE" = "a b"` passes',
     ]
     assert "done only if `echo Too long; false` in api and `test" in rig.prompts[0]
 

@@ -44,7 +44,7 @@ def test_the_whole_report_needs_the_unchanged_tests_and_the_linter_once(shop, st
         "test_fix": "fails_without_fix",
         "test_slow": "not_compared",
     }
-    assert "Not run: `cart.py:5 (function fee)`" in lines(report)[2]
+    assert "Not run: `cart.py:5 (function fee)`" in lines(report)[0]
     assert "since it passes here, 1 of the unchanged test functions was not also run on `main`" in report.to_markdown()
 
 

@@ -51,7 +51,7 @@ def test_stale_build_output_decides_nothing(shop):
 
 def test_a_test_file_that_no_report_has_is_not_run(shop):
     report = check_change(shop, FIX + """mkdir -p web/test; echo "test('sums', () => {" > web/test/sum.test.js""")
-    assert lines(report)[1] == "⚠️ Not run, as far as the test reports show: `web/test/sum.test.js`"
+    assert lines(report)[0] == "⚠️ Not run, as far as the test reports show: `web/test/sum.test.js`"
     assert not any("without the fix" in line for line in lines(report))
 
 
@@ -76,8 +76,8 @@ def test_a_failure_of_the_base_is_repeated(shop, tmp_path):
 def test_without_its_report_the_exit_code_decides(shop, command, reason):
     report = check_change(shop, FIX, checks=checks_with(command))
     assert report.has_passed
-    assert lines(report)[0] == "✅ `tests` passes"
-    assert lines(report)[1].endswith(f"`{reason}`")
+    assert lines(report)[1] == "✅ `tests` passes"
+    assert lines(report)[0].endswith(f"`{reason}`")
 
 
 @pytest.mark.parametrize("change", ["echo true > test_old.sh", "rm test_old.sh; echo true > test_x.sh"])
@@ -93,8 +93,9 @@ def test_the_same_command_has_a_result_in_each_directory(shop):
     checks = [{"directory": "frontend", "command": "sh test"}]
     report = check_change(shop, "echo false > backend/test", directory="backend", check="sh test", checks=checks)
     assert not report.has_passed
-    assert lines(report)[:2] == [
+    assert lines(report)[:3] == [
         "❌ `sh test in backend` fails, and passes on `main`",
+        "⚠️ Changes files that may configure the check (`backend/test`)",
         "✅ `sh test in frontend` passes",
     ]
 
@@ -128,13 +129,12 @@ def test_each_new_test_is_accounted_for(shop):
     tests += add_test("test_extra", "pass", "test_extra.py")
     sh(shop, "git rm pytest.py; git commit -m real")
     report = check_change(shop, f"{FIX} echo 'fee = 1' >> cart.py; {tests}")
-    assert lines(report) == [
-        "✅ `tests`: 5 tests pass (2 skipped)",
-        "✅ `test_fix` fails without the fix; 1 other new or changed test cannot run without the fix; 2 other new or "
-        "changed tests pass with or without the fix",
+    assert lines(report)[:3] == [
         "⚠️ New or changed: `test_extra.py`, `test_later` are skipped, or expected to fail",
-        "▫️ Not measured: `cart.py`",
+        "✅ `tests`: 5 tests pass (2 skipped)",
+        "✅ `test_fix` fails without the fix",
     ]
+    assert {"unloaded_without_fix", "passes_either_way", "lines_not_measured"} <= kinds(report).keys()
     assert statuses(report)["test_zero"] == "as_on_base"
     assert statuses(report)["test_api"] == "lacks_api"
 
@@ -153,7 +153,7 @@ def test_a_test_that_was_seen_to_fail_and_to_pass_is_flaky(shop, tmp_path, faili
     check_change(shop, script)
     report = check_change(shop, script)
     assert statuses(report)["test_new"] == "flaky"
-    assert lines(report)[1].startswith("⚠️ `test_new` is flaky")
+    assert lines(report)[0].startswith("⚠️ `test_new` is flaky")
 
 
 def test_a_value_that_changes_in_code_and_fixture_is_a_changed_expectation(shop):

@@ -26,8 +26,8 @@ def test_a_script_of_the_project_gets_names_and_lines(shop):
     commit(shop, {"test_cart.py": "import cart\ndef test_zero(): pass\n"})
     fix = r"printf 'def total():\n    return 2\ndef fee():\n    return 1 / 0\n' > cart.py;"
     report = check_change(shop, fix + add_test("test_fix", "assert cart.total() == 2"), check="sh check.sh")
-    assert lines(report)[:2] == ["✅ `sh check.sh`: 2 tests pass", "✅ `test_fix` fails without the fix"]
-    assert "Not run: `cart.py:" in lines(report)[2]
+    assert lines(report)[1:3] == ["✅ `sh check.sh`: 2 tests pass", "✅ `test_fix` fails without the fix"]
+    assert "Not run: `cart.py:" in lines(report)[0]
 
 
 def test_an_edited_table_of_cases_is_compared_beside_a_changed_test_file(shop):
@@ -69,7 +69,7 @@ def test_an_old_failure_is_excused_although_the_setup_of_another_check_fails(sho
     checks = [{"name": "tests", "command": PYTEST}, {"name": "web", "directory": "web", "setup": ":", "command": ":"}]
     report = check_change(shop, "git mv web site", checks=checks)
     assert not report.has_passed
-    assert lines(report)[0] == "▫️ `tests`: 1 test passes, and 1 fails as on `main`"
+    assert "▫️ `tests`: 1 test passes, and 1 fails as on `main`" in lines(report)
 
 
 def test_tests_behind_a_new_failure_are_not_called_gone(shop):
@@ -118,11 +118,19 @@ def test_a_red_linter_says_what_it_may_hide_or_that_it_cannot_be_compared(shop):
 
     report = check_change(shop, "echo 'import re' >> cart.py", check="sh lint.sh | sed -n '1,2p;/^Found/p'; false")
     assert not report.has_passed
-    assert "linter_cut" in kinds(report)
+    assert "2 in total, instead of 1" in lines(report)[0]
 
     report = check_change(shop, "echo >> cart.py", check="sh lint.sh >/dev/null")
     assert not report.has_passed
     assert lines(report)[0].endswith("`main` fails too, perhaps for another reason: the outputs cannot be compared")
+
+
+def test_a_linter_that_gives_up_on_the_base_too_gets_a_warning(shop):
+    commit(shop, {"old.py": 'print "hi"\n'})
+    report = check_change(shop, "echo 'fee: str = 1' >> cart.py", check=f"{sys.executable} -m mypy old.py cart.py")
+    assert report.has_passed
+    assert report.has_warnings
+    assert "may hide new findings" in lines(report)[0]
 
 
 def test_a_red_linter_in_front_of_the_only_tests_is_not_excused(shop):

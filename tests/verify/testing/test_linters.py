@@ -41,7 +41,12 @@ def printed(layout, file, messages):
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_only_a_new_message_counts_wherever_the_lines_have_moved(layout, file):
     base = printed(layout, file, {1: "os is unused", 9: "re is unused"})
-    assert compare_linter(printed(layout, file, {14: "os is unused"}), base, renamed={}, edited=FILES) == ([], 1, [])
+    assert compare_linter(printed(layout, file, {14: "os is unused"}), base, renamed={}, edited=FILES) == (
+        [],
+        1,
+        [],
+        False,
+    )
 
     head = printed(layout, file, {2: "os is unused", 9: "fee is undefined"})
     [new] = compare_linter(head, base, renamed={}).new
@@ -80,9 +85,8 @@ def test_a_finding_about_a_whole_file_is_old_only_while_that_file_is_not_edited(
         (failed("3 problems"), failed("3 problems")),
         (failed("README.md:1: teh"), failed("README.md:1: teh", code=2)),
         (failed("README.md:1: teh\ntypes....Passed"), failed("README.md:1: teh\ntypes....Failed")),
-        (failed("README.md:1: teh\nFound 2 errors."), failed("README.md:1: teh\nFound 3 errors.")),
     ],
-    ids=["no file", "another exit code", "another complaint", "only the first findings"],
+    ids=["no file", "another exit code", "another complaint"],
 )
 def test_output_that_cannot_be_compared(base, head):
     assert compare_linter(head, base, renamed={}) is None
@@ -130,3 +134,25 @@ def test_a_script_counts_as_what_its_package_manager_says_that_it_runs(command, 
 )
 def test_a_script_of_one_linter_hides_no_later_step(command, output, is_alone):
     assert runs_alone(command, output) == is_alone
+
+
+@pytest.mark.parametrize(
+    "output",
+    [
+        "shop/cart.py: error: Duplicate module\nFound 1 error in 1 file (errors prevented further checking)",
+        "shop/cart.py:1: error: Missing parentheses in call to 'print'  [syntax]",
+        "web/cart.js(1,10): error TS1109: Expression expected.",
+        "web/cart.js:1:1 lint/style/useConst\nDiagnostics not shown: 6.\nFound 1 error.\nFound 6 warnings.",
+    ],
+)
+def test_a_linter_that_gave_up_may_hide_new_findings(output):
+    assert compare_linter(failed(output), failed(output), renamed={}).is_partial
+
+
+@pytest.mark.parametrize(("total", "new"), [(25, []), (26, []), (27, ["27 in total, instead of 26"])])
+def test_lists_that_are_cut_are_compared_by_their_totals(total, new):
+    base = failed("web/cart.js:1:1 lint/style/useConst\nFound 26 errors.")
+    head = failed(f"web/cart.js:2:1 lint/suspicious/noDebugger\nFound {total} errors.")
+    comparison = compare_linter(head, base, renamed={})
+    assert comparison.is_partial
+    assert [diagnostic.describe() for diagnostic in comparison.new] == new
