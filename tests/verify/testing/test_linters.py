@@ -128,6 +128,7 @@ def test_a_script_counts_as_what_its_package_manager_says_that_it_runs(command, 
     [
         ("npm run lint", "> shop@1.0.0 lint\n> eslint .\n", True),
         ("npm run lint", "> shop@1.0.0 lint\n> eslint . && prettier --check .\n", False),
+        ("npm run lint", "> lint\n> biome lint src\n", True),
         ("npm run lint", "> shop@1.0.0 prelint\n> tsc\n", False),
         ("npm run lint && npm run types", "> shop@1.0.0 lint\n> eslint .\n", False),
     ],

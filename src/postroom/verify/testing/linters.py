@@ -89,6 +89,8 @@ def read_diagnostics(output: str, paths: Paths) -> list[Diagnostic] | None:
 def runs_alone(command: str, output: str) -> bool:
     """Return whether a command is one linter, or a package's script that was seen to be nothing else."""
     echoed = _ECHOED_SCRIPT.findall(plain(output))
+    if len(echoed) > 1 and echoed[0] in command.split():  # the heading of a package without a version
+        del echoed[0]
     if _ONE_SCRIPT.fullmatch(command.strip()) and len(echoed) == 1 and not _EARLIER_SCRIPT.search(output):
         return is_one_linter(echoed[0])
     return is_one_linter(command)
