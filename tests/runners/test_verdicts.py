@@ -74,8 +74,8 @@ async def test_the_agent_hears_that_its_manifest_breaks_setup(rig, begin, clean_
     ids=["folder", "remote", "environment"],
 )
 async def test_a_setup_that_cannot_be_repeated_follows_a_manifest(rig, begin, first):
-    sh(rig.shop, "commit requirements.txt old")
-    script = "echo new > requirements.txt; mkdir lib; touch lib/notes\n"
+    sh(rig.shop, "commit requirements.txt six==old")
+    script = "echo six==new > requirements.txt; mkdir lib; touch lib/notes\n"
     script += add_test("test_installed", 'assert "new" in open("out/requirements.txt").read()')
     run, lines = await begin(
         script, setup=f"{first} && cp requirements.txt out", clean_check=False, reuse_workspace=True, falls_back=True
@@ -84,7 +84,7 @@ async def test_a_setup_that_cannot_be_repeated_follows_a_manifest(rig, begin, fi
     assert lines[1:3] == ["✅ `tests`: 2 tests pass", "✅ `test_installed` fails without the fix"]
     assert "lib/notes" not in str(lines)
     assert ((await rig.runners.read_log(run.id)).count("trying again"), run.warnings) == (1, [])
-    assert sh(run.workspace, "ls lib; cat requirements.txt; git status --short") == "notes\nnew"
+    assert sh(run.workspace, "ls lib; cat requirements.txt; git status --short") == "notes\nsix==new"
 
 
 async def test_a_formatter_is_heard_where_setup_cannot_be_repeated(rig, begin):
