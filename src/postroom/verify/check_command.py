@@ -1,12 +1,14 @@
 """Run the command of one check, and read what its test runners or its linter have found."""
 
 import shlex
+import time
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from pathlib import Path
 
 from postroom.core.checks import FILES, REPORT, Check
 from postroom.core.exits import describe_exit
+from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.model import CommandResult
 from postroom.sandbox.shell import Shell
 from postroom.verify import flaky
@@ -18,6 +20,7 @@ from postroom.verify.testing.model import BadReport, Case, SuiteReport
 from postroom.verify.testing.paths import Paths
 from postroom.verify.testing.report_files import ConventionalReports
 from postroom.verify.watching.records import Recording, read_records
+from postroom.verify.watching.stamps import void_stamps
 from postroom.verify.watching.watch import PREFIX, Sample, Watch, WatchRequest, open_watch
 
 _REPORT_FILE = "report.xml"
@@ -63,7 +66,10 @@ class CheckCommand:
     def run(self, step: str) -> CheckResult:
         """Run the command, under the name `step` in the log."""
         with open_watch(self._request, area=self._shell.area, directory=self._check.directory) as watch:
+            start_ns = time.time_ns()
             result = self._run_watched(step, watch)
+            if self._request.is_narrowed or (self._request.keeps_going and not result.has_passed):
+                void_stamps(UntrustedFolder(self._root), UntrustedFolder(watch.folder), self._paths.tracked, start_ns)
             self._log_end(step, result)
             if self._instrument:
                 coverage = self._instrument.read(watch.folder)

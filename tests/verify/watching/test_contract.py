@@ -51,7 +51,7 @@ def test_each_test_is_recorded_behind_a_wrapper_which_stops_as_usual(project, sa
 
 @samples()
 def test_a_command_can_go_on_after_failed_tests_and_still_fails(project, sample):
-    result = project.run(f"{sample.bail or sample.command} && touch went-on", keeps_going=True)
+    result = project.run(f"{sample.bail or sample.command} && mkdir went-on", keeps_going=True)
     assert outcomes(result) == all_outcomes(sample)
     assert (project.root / "went-on").exists()
     assert not result.has_passed
@@ -70,6 +70,13 @@ def test_a_selection_can_keep_the_exit_code_of_its_failed_tests(project, sample)
     result = project.run(f"{sample.command} || exit 7", test_files=[sample.cart], keeps_exit_code=True)
     assert result.command.code == 7
     assert "1 is not 2" in failure(result)
+
+
+@samples()
+def test_a_task_that_may_be_cached_runs_all_tests_and_keeps_its_exit_code(project, sample):
+    result = project.run(f"TURBO_HASH=1 {sample.command} || exit 7", test_files=[sample.tax])
+    assert outcomes(result) == all_outcomes(sample)
+    assert result.command.code == 7
 
 
 @samples()

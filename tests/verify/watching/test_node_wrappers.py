@@ -69,6 +69,15 @@ def test_turbo_does_not_replay_a_result(tmp_path):
     assert run_watched(tmp_path, command).results == [result("vat")]
 
 
+@pytest.mark.parametrize("option", ["", "--cache=local:rw"])
+@pytest.mark.parametrize("asked", [{"keeps_going": True}, {"select": ["packages/tax/test/rate.test.js"]}])
+def test_turbo_stores_no_pass_for_a_failing_test(tmp_path, option, asked):
+    write_workspace(tmp_path, "turbo", failing="vat")
+    command = f"turbo run test --filter=vat {option}"
+    assert run_watched(tmp_path, command, **asked).code == (1 if option else 0)
+    assert run_plain(tmp_path, command).returncode == 1
+
+
 def test_a_wrapper_that_clears_the_environment_leaves_no_record(tmp_path):
     write_project(tmp_path, {"test/a.test.js": NODE.test_file("it('x', () => { assert(false); });")})
     watched = run_watched(tmp_path, 'env -i "$(node -p process.execPath)" --test', keeps_going=True)

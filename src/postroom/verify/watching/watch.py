@@ -106,7 +106,7 @@ def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
         "keeps_going": keeps_going,
         "measure": [str(root / path) for path in request.measure],
         "only_measures": request.only_measures,
-        "notes_reads": request.notes_reads,
+        "notes_reads": selected if request.notes_reads else None,
     }
     (folder / "request.json").write_text(json.dumps(values))
 

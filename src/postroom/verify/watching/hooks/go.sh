@@ -39,7 +39,7 @@ elif $postroom_selects; then # a file does not compile without the rest of its p
             set -- "$@" "$package"
         fi
     done <"$postroom_watch/go-packages"
-    [ $# -gt "$count" ] || exit 0
+    [ $# -gt "$count" ] || record_and_exit . true # an empty record, which dates any stamp file
     set -- -count=1 "$@"
 fi
 

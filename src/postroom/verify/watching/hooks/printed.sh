@@ -1,5 +1,10 @@
 # For the runners whose record is what they print.
 
+# turbo or moon may store the exit code.
+if [ -n "$TURBO_HASH" ] && [ -z "$TURBO_POSTROOM_UNCACHED" ] || [ "${MOON_CACHE%write}" != "$MOON_CACHE" ]; then
+    postroom_keeps_going=false postroom_selects=false postroom_selects_nothing=false postroom_cargo_targets=
+fi
+
 # Usage: record_and_exit FAILED_TEST COMMAND...
 # FAILED_TEST is a pattern for a line that shows a failed test.
 record_and_exit() {

@@ -8,5 +8,5 @@ done
 . "$postroom_watch/variables.sh"
 export PATH="$postroom_watch/bin:$PATH"
 
-# A replayed result shows no test. Nx's daemon would outlive the hooks.
-export TURBO_FORCE=true NX_SKIP_NX_CACHE=true NX_DAEMON=false
+# A replayed result shows no test, and a stored one may be false. Nx's daemon would outlive the hooks.
+export TURBO_FORCE=true NX_SKIP_NX_CACHE=true NX_DAEMON=false MOON_CACHE=off WIREIT_CACHE=none

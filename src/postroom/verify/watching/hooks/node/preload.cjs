@@ -15,6 +15,7 @@ const BY_SCRIPT = [
   [/\/mocha\/(bin\/_?mocha(\.c?js)?|lib\/cli\/cli\.c?js)$/, "./mocha.cjs"],
   [/\/(c8\/bin\/c8|nyc\/bin\/nyc)\.js$/, "./thresholds.cjs"],
   [/\/yarn((pkg)?(-[\d.]+)?|\/lib\/cli)\.c?js$/, "./yarn.cjs"],
+  [/\/turbo\/bin\/turbo$/, "./turbo.cjs"],
 ];
 
 /** The hooks for runners that tools call in their own process, by module. `attach` returns the module's exports. */

@@ -7,6 +7,9 @@ const path = require("path");
 const FOLDER = path.dirname(__dirname);
 const BIN = path.join(FOLDER, "bin");
 const PRELOAD_OPTION = `--require "${path.join(__dirname, "preload.cjs")}"`;
+const { TURBO_HASH, TURBO_POSTROOM_UNCACHED, MOON_CACHE = "" } = process.env;
+/** Whether turbo or moon may store this process's exit code. The hooks then keep that, and leave out no test. */
+const IS_CACHED = Boolean(TURBO_HASH && !TURBO_POSTROOM_UNCACHED) || MOON_CACHE.includes("write");
 const SCRIPT = /(?<!\.d)\.([cm]?[jt]sx?|vue|svelte)$/;
 
 /** Tests may replace it later. Loading `crypto` instead would slow down every process. */
@@ -17,7 +20,7 @@ let cachedRequest;
 /** Returns the content of `request.json`. */
 function request() {
   cachedRequest = cachedRequest || JSON.parse(readFileSync(path.join(FOLDER, "request.json"), "utf8"));
-  return cachedRequest;
+  return IS_CACHED ? { ...cachedRequest, select: null, sample: null, keeps_going: false } : cachedRequest;
 }
 
 function isMeasuring() {
@@ -81,6 +84,7 @@ function attempt(action) {
 
 module.exports = {
   FOLDER,
+  IS_CACHED,
   attempt,
   claim,
   ignoresBail,

@@ -27,7 +27,8 @@ function isCalledByTest(callee) {
   const trace = new Error();
   Error.captureStackTrace(trace, callee);
   const caller = trace.stack.split("\n")[1];
-  return watch.request().select.some((file) => caller.includes(file) || caller.includes(pathToFileURL(file).href));
+  const tests = watch.request().notes_reads;
+  return tests.some((file) => caller.includes(file) || caller.includes(pathToFileURL(file).href));
 }
 
 function isMeasuredFile(file) {

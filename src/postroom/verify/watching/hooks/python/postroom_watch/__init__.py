@@ -17,6 +17,9 @@ WATCH = os.path.dirname(HOOKS)
 SHIMS = os.path.join(WATCH, "bin")
 COVERAGE = os.path.join(WATCH, "coverage")
 """It exists only if lines are to be measured."""
+_TURBO_CACHES = "TURBO_HASH" in os.environ and "TURBO_POSTROOM_UNCACHED" not in os.environ
+IS_CACHED = _TURBO_CACHES or "write" in os.environ.get("MOON_CACHE", "")
+"""Whether turbo or moon may store this process's exit code. The hooks then keep that, and leave out no test."""
 PATCHES = {
     "_pytest.config": "pytest_runner",
     "unittest": "unittest_runner",

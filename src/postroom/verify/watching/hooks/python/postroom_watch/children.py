@@ -5,7 +5,7 @@ from __future__ import annotations
 import functools
 import os
 
-from . import HOOKS, TYPE_CHECKING, is_watched
+from . import HOOKS, IS_CACHED, TYPE_CHECKING, is_watched
 
 if TYPE_CHECKING:
     from typing import Any
@@ -31,5 +31,7 @@ def patch(subprocess: Any) -> None:
 def _with_hooks(environment: Any) -> Any:
     if not (environment and isinstance(environment.get("PATH"), str) and is_watched(environment)):
         return environment
+    if IS_CACHED:  # the child has to know that too
+        environment = {"TURBO_HASH": "unknown", **environment}
     python_path = environment.get("PYTHONPATH")
     return {**environment, "PYTHONPATH": f"{HOOKS}:{python_path}" if python_path else HOOKS}

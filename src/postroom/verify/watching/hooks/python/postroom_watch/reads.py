@@ -34,7 +34,7 @@ def _is_called_by_test(request: Request) -> bool:
     frame: Any = sys._getframe()
     while frame and str(frame.f_globals.get("__name__")).partition(".")[0] in _INTERMEDIARIES:
         frame = frame.f_back
-    return bool(frame) and request.is_selected(frame.f_code.co_filename)
+    return bool(frame and find_original(frame.f_code.co_filename, request.notes_reads))
 
 
 def _note_file(request: Request, path: Any) -> None:

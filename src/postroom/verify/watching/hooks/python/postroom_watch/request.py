@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 
-from . import WATCH
+from . import IS_CACHED, WATCH
 
 INSTALLED = "/site-packages/"
 
@@ -16,12 +16,14 @@ class Request:
     def __init__(self) -> None:
         with open(os.path.join(WATCH, "request.json"), encoding="utf-8") as file:
             values = json.load(file)
+        if IS_CACHED:
+            values.update(select=None, sample=None, keeps_going=False, keeps_exit_code=False)
         self.root: str = values["root"]
         self.select: list[str] | None = values["select"]
         self.keeps_going: bool = values["keeps_going"]
         self.measure: list[str] = values["measure"]
         self.only_measures: bool = values["only_measures"]
-        self.notes_reads: bool = values["notes_reads"]
+        self.notes_reads: list[str] = values["notes_reads"] or []
         self.sample: dict[str, list[str]] | None = values["sample"]
         self.keeps_exit_code: bool = values["keeps_exit_code"]
 
