@@ -1,5 +1,6 @@
 """Combine several results of a check on the same files. A test that has both passed and failed there is flaky."""
 
+import re
 from collections import Counter
 from dataclasses import replace
 
@@ -8,6 +9,8 @@ from postroom.verify.testing.model import Case
 from postroom.verify.testing.signatures import signature
 
 CaseId = tuple[str, str, str]
+_COUNTER = re.compile(r"\bcov_[0-9a-z]{8,}\b")
+"""Jest measures by putting these into the code. They break a test that uses the text of a function."""
 
 
 def after(earlier: CheckResult, now: CheckResult) -> CheckResult:
@@ -60,6 +63,10 @@ def resolve_doubt(doubtful: CheckResult, plain: CheckResult) -> CheckResult:
         return doubtful
     if plain.has_passed and any(case.outcome in ("failed", "error") for case in _cases(plain)):
         return plain  # the command ignores failures, or has tried again
+    new_failures = count_failures(doubtful) - count_failures(plain)
+    broken = {(case.file, case.function) for case in _cases(doubtful) if _COUNTER.search(case.message)}
+    if broken and all((file, function) in broken for file, function, _ in new_failures):
+        return plain
     return best_of(plain, doubtful)
 
 

@@ -1,4 +1,4 @@
-"""Reports on a change to one of two packages, whose tests run in the real Vitest."""
+"""Reports on a change to one of two packages, whose tests run in the real Vitest, and to a project with Jest."""
 
 import json
 import shlex
@@ -6,7 +6,7 @@ import shlex
 import pytest
 
 from runners.repositories import sh
-from verify.cart import check_change, lines, statuses
+from verify.cart import check_change, kinds, lines, statuses
 from verify.watching.node_projects import MODULES, write_project
 
 pytestmark = pytest.mark.matrix
@@ -66,3 +66,18 @@ def test_one_old_failure_behind_turbo_does_not_make_the_base_red(shop):
     assert report.has_passed
     assert statuses(report)["is old"] == "still_fails"
     assert "✅ `is two` fails without the fix" in lines(report)
+
+
+def test_a_test_that_fails_only_with_the_counters_of_jest_is_not_flaky(tmp_path):
+    test = "const total = require('./total');\n"
+    test += "it('is portable', () => { require('vm').runInNewContext(`(${total})()`); });\n"
+    source = "module.exports = function total() {\n  return 1;\n};\n"
+    shop = tmp_path / "shop"
+    write_project(shop, {"total.js": source, "total.test.js": test, ".gitignore": "node_modules"})
+    sh(shop, "git init -qb main; git add -A; git commit -qm first")
+    fix = "sed -i s/1/2/ total.js; echo \"it('is two', () => { expect(total()).toBe(2); });\" >> total.test.js"
+    report = check_change(shop, fix, setup=SETUP, check="node_modules/.bin/jest")
+    print(report.to_markdown())
+    assert report.has_passed
+    assert "flaky" not in kinds(report)
+    assert "1 of 1 changed line" in report.to_markdown()
