@@ -19,7 +19,7 @@ from postroom.verify.testing.commands import OUTPUT_AS_REPORT, file_arguments, w
 from postroom.verify.testing.model import BadReport, Case, SuiteReport
 from postroom.verify.testing.paths import Paths
 from postroom.verify.testing.report_files import ConventionalReports
-from postroom.verify.watching.records import Recording, read_records
+from postroom.verify.watching.records import Recording, read_records, read_snapshots
 from postroom.verify.watching.stamps import void_stamps
 from postroom.verify.watching.watch import PREFIX, Sample, Watch, WatchRequest, open_watch
 
@@ -172,12 +172,15 @@ class CheckCommand:
         except BadReport as error:
             if result.has_passed and (self._request.keeps_going or self._request.is_narrowed):
                 result = replace(_with_failure(result), is_doubtful=True)  # that record may have told of one
-            return result if result.report else replace(result, report_problem=str(error))
+            return _as_partial(result) if result.report else replace(result, report_problem=str(error))
         if not recording:
             return result
         result = self._restore_exit_code(result, recording)
         if result.report and not _files_of(result.report) <= _files_of(recording.report):
-            return result
+            return _as_partial(result) if recording.report.is_partial else result
+        # Vitest reads a test file to update its inline snapshots.
+        snapshots = read_snapshots(watch.folder, self._paths) - _files_of(recording.report)
+        result = replace(result, unfinished=list(recording.unfinished), snapshots=sorted(snapshots))
         return replace(result, report=recording.report, report_problem="", is_watched=True, listed=recording.listed)
 
     def _restore_exit_code(self, result: CheckResult, recording: Recording) -> CheckResult:
@@ -203,6 +206,11 @@ def _with_failure(result: CheckResult) -> CheckResult:
     if not result.has_passed:
         return result
     return replace(result, command=result.command._replace(code=1, failure=describe_exit(1)))
+
+
+def _as_partial(result: CheckResult) -> CheckResult:
+    assert result.report
+    return replace(result, report=result.report._replace(is_partial=True))
 
 
 def _files_of(report: SuiteReport) -> set[str]:

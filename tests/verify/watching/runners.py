@@ -7,7 +7,7 @@ one test that passes, and calls the first of the two functions in `source`.
 import shlex
 import sys
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from requirements import require
@@ -27,6 +27,13 @@ class Sample:
     """Of the tests that pass, are skipped and fail in `cart`, and of the one in `tax`."""
     unloadable: str
     """A text with which `tax` cannot be loaded, for lack of something called `absent`."""
+    early_exit: str = ""
+    """A text for `tax`, which ends the process with 0 before a test that would fail."""
+    equal_titles: str = ""
+    """A text for `tax`, with two tests of one name, of which the second fails."""
+    snapshot_test: str = ""
+    """A text for `tax`, which reads `package.json`, and passes with the `snapshots`."""
+    snapshots: dict[str, str] = field(default_factory=dict)
     bail: str = ""
     """The command that stops at the first failure."""
     source: str = ""
@@ -51,6 +58,7 @@ PYTEST = {
     "cart": "test_cart.py",
     "tax": "test_tax.py",
     "names": ("test_a", "test_b", "test_c", "test_rate"),
+    "early_exit": "import os\ndef test_a(): os._exit(0)\ndef test_b(): assert 0",
     "unloadable": "import absent",
     "source": "rates.py",
 }
@@ -77,6 +85,12 @@ class Cart(unittest.TestCase):
     "cart": "tests/test_cart.py",
     "tax": "tests/test_tax.py",
     "names": ("Cart::test_a", "Cart::test_b", "Cart::test_c", "Tax::test_rate"),
+    "early_exit": """
+import sys, unittest
+def setUpModule(): sys.exit(0)
+class Tax(unittest.TestCase):
+    def test_rate(self): self.fail()
+""",
     "unloadable": "import absent",
     "source": "rates.py",
 }
@@ -98,6 +112,15 @@ func TestB(t *testing.T) { t.Skip() }
     tax="tax/tax_test.go",
     names=("TestA", "TestB", "TestC", "TestRate"),
     unloadable='package tax\nimport "testing"\nfunc TestRate(t *testing.T) { absent() }',
+    early_exit="""package tax
+import ("os"; "testing")
+func TestMain(m *testing.M) { os.Exit(0) }
+func TestRate(t *testing.T) { t.Fail() }
+""",
+    equal_titles="""package tax
+import "testing"
+func TestRate(t *testing.T) { t.Run("row", func(*testing.T) {}); t.Run("row", (*testing.T).Fail) }
+""",
     source="tax/rates.go",
     install=lambda root: require("go"),
 )
@@ -113,8 +136,20 @@ CARGO = Sample(
     tax="tests/tax.rs",
     names=("a", "b", "c", "rate"),
     unloadable="#[test] fn rate() { absent() }",
+    early_exit="#[test] fn a() { std::process::exit(0) }",
     install=lambda root: require("cargo"),
 )
+SNAPSHOT_TESTS = {
+    "node": "t.assert.snapshot(19); t.assert.fileSnapshot(7, 'rate.txt');",
+    "vitest": "t.expect(19).toMatchSnapshot(); await t.expect('7').toMatchFileSnapshot('../rate.txt');",
+    "jest": "expect(19).toMatchSnapshot();",
+}
+SNAP = "// Jest Snapshot v1, https://jestjs.io/docs/snapshot-testing\n\nexports[`rate 1`] = `19`;\n"
+SNAPSHOTS = {
+    "node": {"test/tax.test.js.snapshot": "exports[`rate 1`] = `\n19\n`;\n", "rate.txt": "7"},
+    "vitest": {"test/__snapshots__/tax.test.js.snap": SNAP, "rate.txt": "7"},
+    "jest": {"test/__snapshots__/tax.test.js.snap": SNAP},
+}
 
 
 def node_sample(runner: node_projects.NodeRunner) -> Sample:
@@ -139,14 +174,30 @@ def node_sample(runner: node_projects.NodeRunner) -> Sample:
         tax="test/tax.test.js",
         names=("cart > a", "cart > b", "cart > c", "rate"),
         unloadable="require('absent');",
+        early_exit=runner.test_file("it('a', () => { process.exit(0); }); it('b', () => { assert(false); });"),
+        equal_titles=runner.test_file("for (const row of [1, 0]) it('rate', () => { assert(row); });"),
+        snapshot_test=runner.test_file(f"""it('rate', async function () {{
+          const [t] = arguments;
+          require('fs').readFileSync('package.json');
+          await require('fs').promises.readFile('package.json');
+          {SNAPSHOT_TESTS.get(runner.name, "")}
+        }});"""),
+        snapshots=SNAPSHOTS.get(runner.name, {}),
         source="rates.js",
         lines=(2, 5),
         install=(lambda root: require("npm")) if runner is node_projects.NODE else node_projects.install,
     )
 
 
+PYTEST_ROWS = "import pytest\n@pytest.mark.parametrize('row', [1, 0], ids=['a', 'a'])\ndef test_rate(row): assert row"
 QUICK = {
-    "pytest": Sample(command=f"{PYTHON} -m pytest", bail=f"{PYTHON} -m pytest -x", files=PYTEST_FILES, **PYTEST),
+    "pytest": Sample(
+        command=f"{PYTHON} -m pytest",
+        bail=f"{PYTHON} -m pytest -x",
+        files=PYTEST_FILES,
+        equal_titles=PYTEST_ROWS,
+        **PYTEST,
+    ),
     "stand-in for pytest": Sample(
         command=f"{PYTHON} -m pytest",
         files=PYTEST_FILES | {"pytest.py": Path(small_pytest.__file__).read_text()},

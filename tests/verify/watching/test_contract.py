@@ -63,6 +63,9 @@ def test_the_same_command_runs_only_the_selected_file(project, sample):
     result = project.run(f"{sample.command} && false", test_files=[sample.tax])
     assert outcomes(result) == {(sample.tax, sample.names[3]): "passed"}
     assert result.has_passed
+    assert not result.report.is_partial
+    assert result.unfinished == []
+    assert result.snapshots == []
 
 
 @samples()
@@ -98,6 +101,31 @@ def test_a_file_that_cannot_be_loaded_is_named(project, sample):
     assert unloaded.file == sample.tax
     assert "absent" in unloaded.message
     assert not result.has_passed
+
+
+@samples()
+def test_an_early_exit_is_no_whole_pass(project, sample):
+    (project.root / sample.cart).unlink()
+    project.write({sample.tax: sample.early_exit})
+    result = project.run(sample.command)
+    assert result.has_failed_tests or result.report_problem or result.report.is_partial
+
+
+@samples(having="equal_titles")
+def test_each_of_two_tests_with_one_title_has_its_outcome(project, sample):
+    project.write({sample.tax: sample.equal_titles})
+    result = project.run(sample.command, test_files=[sample.tax])
+    assert [case.outcome for case in result.report.cases] == ["passed", "failed"]
+
+
+@samples(having="snapshots")
+def test_the_snapshots_are_named(project, sample):
+    project.write(sample.snapshots | {sample.tax: sample.snapshot_test})
+    result = project.run(sample.command, test_files=[sample.tax])
+    if sample.command == "node --test" and "napshot is not a function" in result.command.tail:
+        pytest.skip("this version of Node has no snapshots")
+    assert result.has_passed
+    assert result.snapshots == sorted(sample.snapshots)
 
 
 @samples(having="source")

@@ -242,3 +242,9 @@ def test_the_error_of_a_jest_reporter_is_not_hidden_with_the_failed_tests(root, 
     test = JEST.test_file("it('fails', () => { assert(false); });")
     write_project(root, {"test/old.test.js": test, "reporter.cjs": f"module.exports = class {{ {method} }};"})
     assert run_watched(root, "jest --reporters default --reporters ./reporter.cjs", keeps_going=True).code == code
+
+
+def test_an_exit_by_node_itself_or_by_a_plain_script_leaves_the_record_whole(root):
+    write_tests(root, NODE, tax=TAX)
+    write_project(root, {"test/plain.js": "process.exit(0);"})
+    assert not run_watched(root, "node --test --test-force-exit").report.is_partial

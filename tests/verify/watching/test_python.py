@@ -13,6 +13,7 @@ from verify.watching.runners import PYTHON, UNITTEST
 PYTEST = f"{PYTHON} -m pytest"
 PASSES = {"test_cart.py": "def test_a(): pass"}
 SEEN = {("test_cart.py", "test_a"): "passed"}
+EXIT = "pytest.exit('no printer', returncode=0)"
 PYTEST_TESTS = """
 import pytest
 @pytest.fixture
@@ -73,6 +74,28 @@ def test_pytest_ends_before_any_result(project, files, unloaded):
     assert [case.file for case in result.report.unloaded] == unloaded
     assert result.report.is_partial
     assert not result.is_runner_alone
+
+
+@pytest.mark.parametrize(
+    ("files", "unfinished"),
+    [
+        ({"test_z.py": f"import pytest\ndef test_b(): {EXIT}\ndef test_c(): assert 0"}, ["test_b", "test_c"]),
+        ({"conftest.py": f"import pytest\ndef pytest_collection(): {EXIT}"}, []),
+    ],
+)
+def test_pytest_is_ended_with_exit_code_0(project, files, unfinished):
+    project.write(PASSES | files)
+    result = project.run(PYTEST, keeps_going=True)
+    assert result.has_passed
+    assert result.report.is_partial
+    assert result.unfinished == unfinished
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("options", ["-k test_a", "-p xdist -n 1 -k test_a", "--keep-duplicates . ."])
+def test_a_choice_of_tests_leaves_the_record_whole(project, options):
+    project.write(PASSES | {"test_fee.py": "def test_b(): pass"})
+    assert not project.run(f"{PYTEST} {options}").report.is_partial
 
 
 def test_a_run_that_stops_at_a_failure_is_partial(project):

@@ -46,7 +46,8 @@ def interpret(output: str, builder: Builder) -> SuiteReport:
             else:
                 builder.add(_find_module(root, name, builder.paths), name, outcome, message)
         announced = sum(map(int, re.findall(r"(?m)^running (\d{1,9}) tests?$", section)))
-        is_partial |= announced != len(outcomes)
+        is_partial |= announced > len(outcomes)  # tools such as trybuild print further results
+        is_partial |= announced > 0 and "\ntest result: " not in section
         if re.search(r"(?m)^error: (doc)?test failed", section) and "\ntest result: FAILED" not in section:
             builder.add(root, root or "the tests", "error", text.message("", section, innermost_last=True))
     has_stopped = builder.count("failed", "error") and not re.search(r"(?m)^error: \d+ targets? failed", output)

@@ -47,6 +47,8 @@ def interpret(output: str, builder: Builder) -> SuiteReport:
                 crash = _CRASH.search(section)
                 trace = section[crash.start() :] if crash else section
                 builder.add("", package, "error", text.message("", trace, innermost_last=not crash))
+        elif status == "ok  " and files:
+            is_partial |= "PASS\n" not in section
     return builder.report(is_partial=is_partial or "=== RUN" in output[start:])
 
 

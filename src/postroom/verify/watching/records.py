@@ -1,7 +1,10 @@
 """Read the records of a watched command. Untrusted code wrote them, so every step has a limit."""
 
 import json
+import os
 from collections import Counter
+from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple, get_args
 
@@ -21,6 +24,7 @@ LATER_RUN = " (run "
 """In the parameters of a test that an earlier runner of the same command has run too."""
 _MAX_EVENT_BYTES = 1024 * 1024
 _MAX_EVENT_VALUES = 100
+_MAX_SNAPSHOT_BYTES = 16 * 1024 * 1024
 _OUTCOMES = (*get_args(CaseOutcome), "unloaded")
 _INNERMOST_FRAME_LAST = ("pytest", "unittest", "django")
 _CAN_LIST = ("pytest", "unittest", "django", "mocha")
@@ -35,6 +39,7 @@ class Recording(NamedTuple):
     """Whether one has exited with 0 in spite of failed tests, because it was asked to."""
     listed: dict[str, list[str]] | None = None
     """By file, the function of each case that was only collected. None if no runner can list its tests."""
+    unfinished: Sequence[str] = ()
 
 
 def read_records(watch: Path, paths: Paths) -> Recording | None:
@@ -57,10 +62,18 @@ def read_records(watch: Path, paths: Paths) -> Recording | None:
             raise BadReport("a record cannot be read") from None
         if recording:
             recordings.append(recording)
-            entry_count += len(recording.report.cases) + len(recording.report.unloaded)
+            entry_count += len(recording.report.cases) + len(recording.report.unloaded) + len(recording.unfinished)
         if entry_count > MAX_TESTS:
             raise BadReport(f"the records have more than {MAX_TESTS:,} tests")
     return _merge(recordings) if recordings else None
+
+
+def read_snapshots(watch: Path, paths: Paths) -> set[str]:
+    """Return the tracked files that the runners have used as snapshots."""
+    with suppress(OSError):
+        notes = UntrustedFolder(watch).read("snapshots", _MAX_SNAPSHOT_BYTES)
+        return {paths.of_path(path) for path in set(os.fsdecode(notes).split("\n"))} & paths.tracked
+    return set()
 
 
 def _read_printed(folder: UntrustedFolder, path: str, paths: Paths) -> Recording | None:
@@ -76,6 +89,7 @@ def _read_printed(folder: UntrustedFolder, path: str, paths: Paths) -> Recording
 def _read_events(folder: UntrustedFolder, path: str, paths: Paths) -> Recording:
     builder = Builder(paths, "")
     listed = Builder(paths, "")
+    unfinished = []
     runner = ""
     with folder.open(path) as file:
         while line := file.readline(_MAX_EVENT_BYTES):
@@ -85,12 +99,14 @@ def _read_events(folder: UntrustedFolder, path: str, paths: Paths) -> Recording:
                     runner = _text(event, "runner")
                 case "test" if event.get("outcome") == "listed":
                     listed.add(_locate(_text(event, "file"), paths), _text(event, "name"), "skipped")
+                case "test" if event.get("outcome") == "unfinished":
+                    unfinished.append(text.name(paths.relative(_text(event, "name"))))
                 case "test":
                     _add_test(event, builder, innermost_last=runner in _INNERMOST_FRAME_LAST)
                 case "end":
                     report = builder.report(is_partial=event.get("is_whole") is not True)
                     by_file = _group_by_file(listed.cases) if runner in _CAN_LIST else None
-                    return Recording(report, event.get("hides_failure") is True, by_file)
+                    return Recording(report, event.get("hides_failure") is True, by_file, unfinished)
     raise BadReport("a record is cut off")
 
 
@@ -158,7 +174,7 @@ def _merge(recordings: list[Recording]) -> Recording:
     unloaded: list[Case] = []
     runs = Counter[tuple[str, str]]()
     listed: dict[str, list[str]] = {}
-    for report, _, functions in recordings:
+    for report, _, functions, _ in recordings:
         for file, names in (functions or {}).items():
             listed.setdefault(file, []).extend(names)
         runs.update({(case.file, case.function) for case in report.cases})
@@ -169,4 +185,5 @@ def _merge(recordings: list[Recording]) -> Recording:
     is_partial = any(recording.report.is_partial for recording in recordings)
     hides_failure = any(recording.hides_failure for recording in recordings)
     can_list = any(recording.listed is not None for recording in recordings)
-    return Recording(SuiteReport(cases, unloaded, is_partial), hides_failure, listed if can_list else None)
+    unfinished = [name for recording in recordings for name in recording.unfinished]
+    return Recording(SuiteReport(cases, unloaded, is_partial), hides_failure, listed if can_list else None, unfinished)

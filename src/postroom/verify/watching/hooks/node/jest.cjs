@@ -8,7 +8,7 @@ const watch = require("./watch.cjs");
 
 const SUITE_FAILED = "Test suite failed to run";
 
-/** The run in progress: its `record`, `globalConfig` and `results`. */
+/** The run in progress: its `record`, `globalConfig`, `results` and `snapshotResolvers`. */
 let run = null;
 /** A script may run Jest several times, one after the other. */
 let hasClaimed = false;
@@ -18,6 +18,7 @@ function attach({ request, parent, exports }) {
   if (request === "@jest/core") return replace(exports, "runCLI", runCLI);
   if (!/\/(@jest\/|jest-)core\//.test(parent.filename)) return exports;
   if (request === "jest-config") return replace(exports, "readConfigs", readConfigs);
+  if (request === "jest-snapshot") return replace(exports, "buildSnapshotResolver", buildSnapshotResolver);
   return replace(exports, "makeEmptyAggregatedTestResult", makeResults);
 }
 
@@ -37,7 +38,7 @@ async function runCLI(original, argv, ...rest) {
   if (!record) return original(argv, ...rest);
   hasClaimed = true;
 
-  const current = { record, globalConfig: null, results: null };
+  const current = { record, globalConfig: null, results: null, snapshotResolvers: [] };
   // At a bail, and if it finds no tests, Jest ends the process instead of returning.
   const onExit = () => record.guard(() => finish(current, { hasReturned: false }));
   process.prependListener("exit", onExit);
@@ -46,6 +47,11 @@ async function runCLI(original, argv, ...rest) {
   run = null;
   process.removeListener("exit", onExit);
   current.results = returned.results;
+  for (const resolver of await Promise.all(current.snapshotResolvers)) {
+    for (const suite of returned.results.testResults) {
+      watch.attempt(() => watch.noteSnapshot(resolver.resolveSnapshotPath(suite.testFilePath)));
+    }
+  }
   if (record.guard(() => finish(current, { hasReturned: true }))) returned.results.success = true;
   return returned;
 }
@@ -54,6 +60,13 @@ function makeResults(original) {
   const results = original();
   if (run) run.results = results;
   return results;
+}
+
+/** From version 27 on, the original returns a promise. */
+function buildSnapshotResolver(original, ...args) {
+  const resolver = original(...args);
+  if (run) run.snapshotResolvers.push(resolver);
+  return resolver;
 }
 
 async function readConfigs(original, ...args) {

@@ -3,6 +3,7 @@
 
 const { createHook } = require("async_hooks");
 const { ChildProcess } = require("child_process");
+const { existsSync } = require("fs");
 const path = require("path");
 const { Readable } = require("stream");
 const { Record } = require("./record.cjs");
@@ -19,7 +20,10 @@ function attach() {
   trackFiles(run.entryFiles);
   listenToStream((type, data) => record.guard(() => run.handle(type, data)));
   if (watch.request().select) skipOtherFiles();
-  if (/isolation[= ]none/.test(options())) watch.attempt(() => require("./coverage/v8.cjs").start());
+  if (/isolation[= ]none/.test(options())) {
+    watch.attempt(() => require("./coverage/v8.cjs").start());
+    require("./worker.cjs").attach();
+  }
   process.prependListener("exit", () => {
     if (record.guard(() => run.finish())) process.exitCode = 0;
   });
@@ -142,6 +146,7 @@ class Run {
     const hasFailed = Boolean(process.exitCode);
     const lateErrors = hasFailed ? this.lateErrors : [];
     for (const late of lateErrors) this.record.add({ ...late, name: "Unhandled error", outcome: "error" });
+    if (existsSync(path.join(watch.FOLDER, `early-exit-${process.pid}`))) this.isCutShort = true;
     return this.record.finish({
       isWhole: this.hasEnded && !this.isCutShort && this.unfinished <= 0,
       failsOnlyByTests: hasFailed && !this.hasOtherFailure && !lateErrors.length && !THRESHOLD.test(options()),

@@ -20,7 +20,7 @@ const BY_SCRIPT = [
 
 /** The hooks for runners that tools call in their own process, by module. `attach` returns the module's exports. */
 const BY_MODULE = [
-  [/^(@jest\/core|jest-config|@jest\/test-result)$/, "./jest.cjs"],
+  [/^(@jest\/core|jest-config|jest-snapshot|@jest\/test-result)$/, "./jest.cjs"],
   [/\/executors\/test\/vitest\.impl(\.js)?$/, "./nx.cjs"],
 ];
 
@@ -58,6 +58,8 @@ if (watch.isOutermost() && process.execArgv.includes("--test")) {
   process.env.PATH = watch.withShimsFirst(process.env.PATH);
   watchScript();
   watchModules();
+} else if (process.env.NODE_TEST_CONTEXT || process.env.VITEST) {
+  attach("./worker.cjs");
 }
 
 // The files that run in measured processes name themselves, which keeps them out of Node's own coverage report.

@@ -23,7 +23,7 @@ class Record {
     this.isClosed = false;
     this.write({ event: "start", runner, folder: process.cwd() });
     this.flush();
-    watch.claim();
+    watch.claim({ keepsPreload: ["vitest", "node"].includes(runner) });
     if (watch.isMeasuring()) this.endMeasuring = require("./coverage/processes.cjs").beginRunner(runner);
     process.on("exit", () => this.close());
   }
@@ -32,7 +32,7 @@ class Record {
   add({ file, name, outcome, error, failedAttempt }) {
     if (!this.realPaths.has(file)) this.realPaths.set(file, file ? watch.realPath(file) : "");
     const line = { event: "test", file: this.realPaths.get(file), name, outcome };
-    if (!["passed", "skipped", "listed"].includes(outcome)) {
+    if (!["passed", "skipped", "listed", "unfinished"].includes(outcome)) {
       Object.assign(line, describe(error));
       this.hasFailedTest = true;
     }

@@ -166,11 +166,8 @@ function addSuite(record, found, file, suite, titles) {
 }
 
 function addTest(record, found, file, test, titles) {
-  const outcome = outcomeOf(test);
-  if (!outcome) {
-    found.hasUnfinished = true;
-    return;
-  }
+  const outcome = outcomeOf(test) || "unfinished";
+  if (outcome === "unfinished") found.hasUnfinished = true;
   const error = firstError(test);
   const failedAttempt = test.result?.retryCount > 0 && (error || REPEATED);
   record.add({ file: file.filepath, name: titles.join(" > "), outcome, error, failedAttempt });

@@ -1,7 +1,7 @@
 // The folder that Postroom has made for one command: its request, and the right to be recorded.
 "use strict";
 
-const { readFileSync, realpathSync } = require("fs");
+const { appendFileSync, readFileSync, realpathSync } = require("fs");
 const path = require("path");
 
 const FOLDER = path.dirname(__dirname);
@@ -54,14 +54,37 @@ function withShimsFirst(searchPath) {
   return entries.includes(BIN) ? [BIN, ...entries.filter((entry) => entry !== BIN)].join(path.delimiter) : searchPath;
 }
 
-/** Hides the hooks from the runners that tests start. The preload stays if it has to measure their processes. */
-function claim() {
+/** Hides the hooks from the runners that tests start. A runner that `keepsPreload` leaves that to its workers. */
+function claim({ keepsPreload }) {
   const entries = pathEntries().filter((entry) => entry !== BIN);
   process.env.PATH = entries.join(path.delimiter);
+  if (!keepsPreload) dropPreload();
+}
+
+/** The preload stays if it has to measure the processes that tests start. */
+function dropPreload() {
   if (isMeasuring() || !process.env.NODE_OPTIONS) return;
   const options = process.env.NODE_OPTIONS.split(PRELOAD_OPTION).join("").trim();
   if (options) process.env.NODE_OPTIONS = options;
   else delete process.env.NODE_OPTIONS;
+}
+
+/** Before each call of a method, `listener` gets the arguments, and a function that returns the caller's frame. */
+function observe(owner, name, listener) {
+  function findCaller() {
+    const trace = new Error();
+    Error.captureStackTrace(trace, apply);
+    return trace.stack.split("\n").find((frame, index) => index > 0 && !frame.includes("watch.cjs"));
+  }
+  function apply(original, self, args) {
+    attempt(() => listener(args, findCaller));
+    return Reflect.apply(original, self, args);
+  }
+  owner[name] = new Proxy(owner[name], { apply });
+}
+
+function noteSnapshot(file) {
+  appendFileSync(path.join(FOLDER, "snapshots"), `${realPath(file)}\n`);
 }
 
 function realPath(file) {
@@ -87,11 +110,14 @@ module.exports = {
   IS_CACHED,
   attempt,
   claim,
+  dropPreload,
   ignoresBail,
   isMeasuring,
   isOutermost,
   isSelected,
   measuredScripts,
+  noteSnapshot,
+  observe,
   realPath,
   request,
   uniqueName,

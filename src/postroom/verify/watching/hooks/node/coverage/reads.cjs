@@ -16,17 +16,11 @@ function start() {
 }
 
 function noteCalls(owner, names, matches) {
-  function apply(original, self, args) {
-    watch.attempt(() => matches(...args) && isCalledByTest(apply) && escapes.note("read"));
-    return Reflect.apply(original, self, args);
-  }
-  for (const name of names) owner[name] = new Proxy(owner[name], { apply });
+  const listener = (args, findCaller) => matches(...args) && isInTest(findCaller()) && escapes.note("read");
+  for (const name of names) watch.observe(owner, name, listener);
 }
 
-function isCalledByTest(callee) {
-  const trace = new Error();
-  Error.captureStackTrace(trace, callee);
-  const caller = trace.stack.split("\n")[1];
+function isInTest(caller) {
   const tests = watch.request().notes_reads;
   return tests.some((file) => caller.includes(file) || caller.includes(pathToFileURL(file).href));
 }

@@ -51,6 +51,7 @@ class Plugin:
         self._subtests: Counter[tuple[str, str]] = Counter()
         self._failed_reports = 0
         self._ended: set[str] = set()
+        self._is_interrupted = False
 
     def pytest_load_initial_conftests(self) -> Generator[None, Any, None]:
         outcome = yield
@@ -132,11 +133,19 @@ class Plugin:
             fields["failed_attempt"] = self._failed_attempts[report.nodeid]
         self._record.add(self._file_of(report.nodeid), name, outcome, **fields)
 
+    def pytest_keyboard_interrupt(self) -> None:
+        self._is_interrupted = True  # also by `pytest.exit`, which may choose any exit code
+
     def pytest_sessionfinish(self, session: Any) -> Generator[None, Any, None]:
         yield
         if not self._record:
             return
-        has_stopped = session.shouldfail or session.shouldstop or len(self._ended) < session.testscollected
+        items = getattr(session, "items", [])  # with xdist, only the workers have them
+        unfinished = [item for item in items if item.nodeid not in self._ended]
+        for item in unfinished:
+            self._record.add(path_of(item), item.nodeid.partition("::")[2], "unfinished")
+        lacks_results = bool(unfinished) if items else len(self._ended) < session.testscollected
+        has_stopped = session.shouldfail or session.shouldstop or self._is_interrupted or lacks_results
         is_whole = session.exitstatus in COMPLETE_EXIT_CODES and not has_stopped
         # pytest-cov counts a missed threshold as one more failure.
         fails_only_in_tests = session.exitstatus == TESTS_FAILED and 0 < session.testsfailed <= self._failed_reports
