@@ -32,7 +32,7 @@ def reproducer_for(tmp_path):
             quarantine="",
         )
         checked = stack.enter_context(checking)
-        assert checked.assessment.report().has_passed
+        assert checked.examine().report().has_passed
         return Reproducer(checked, checked.verifier)
 
     with ExitStack() as stack:

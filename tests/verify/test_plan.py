@@ -14,10 +14,11 @@ from postroom.verify.evidence.diff_findings import DiffReading
 from postroom.verify.evidence.facts import ChangeToCheck, Facts
 from postroom.verify.evidence.model import Base
 from postroom.verify.evidence.observations import Observations
-from postroom.verify.model import CheckResult, Verification
+from postroom.verify.model import CheckResult, Measurement, Verification
 from postroom.verify.plan.decide import next_run
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
+from postroom.verify.repeats import choose_repeat
 from postroom.verify.runs import FinishedRun, Run, Tree
 from postroom.verify.testing.model import Case, SuiteReport
 from verify.coverage.project import Shop
@@ -147,6 +148,24 @@ def test_of_a_long_file_only_the_new_test_runs_again(facts_of):
     seen = follow_plan(facts_of("a long file"), CHANGES["a long file"])
     assert [finished.run.samples for finished in seen.history] == [{"pytest": {"test_tax.py": ["test_new"]}}] * 2
     assert "to see whether the new tests need the fix: exit code 1" in Assessment(seen).report().to_text(verbose=True)
+
+
+@pytest.mark.parametrize(
+    ("fields", "on_change", "on_base"),
+    [
+        ({}, "FAILING_FILES", "FAILING_FILES"),
+        ({"is_repeated": True}, "NOTHING", "NOTHING"),
+        ({"is_doubtful": True}, "WHOLE_CHECK", "WHOLE_CHECK"),
+        ({"is_watched": False}, "NOTHING", "WHOLE_CHECK"),
+        ({"report": None}, "NOTHING", "WHOLE_CHECK"),
+        ({"report": None, "diagnostics": ["unused import"]}, "NOTHING", "NOTHING"),
+        ({"report": None, "coverage": Measurement(problem="it is missing")}, "WHOLE_CHECK", "WHOLE_CHECK"),
+    ],
+)
+def test_what_is_repeated_after_a_failure(fields, on_change, on_base):
+    result = replace(result_of([Case("test_cart.py", "test_a", "", "failed")]), **fields)
+    assert choose_repeat(result).name == on_change
+    assert choose_repeat(result, is_reference=True).name == on_base
 
 
 def spoiled(result, generator):

@@ -14,6 +14,7 @@ from postroom.sandbox.shell import Shell
 from postroom.verify import flaky
 from postroom.verify.model import CheckResult, Instrument
 from postroom.verify.recipe import needs_of
+from postroom.verify.repeats import mentions_hooks
 from postroom.verify.testing import linters, reports
 from postroom.verify.testing.commands import OUTPUT_AS_REPORT, file_arguments, without_report
 from postroom.verify.testing.model import BadReport, Case, SuiteReport
@@ -21,9 +22,8 @@ from postroom.verify.testing.paths import Paths
 from postroom.verify.testing.report_files import ConventionalReports
 from postroom.verify.watching.records import Recording, read_records, read_snapshots
 from postroom.verify.watching.stamps import void_stamps
-from postroom.verify.watching.watch import PREFIX, Sample, Watch, WatchRequest, open_watch
+from postroom.verify.watching.watch import REPORT_FILE, Sample, Watch, WatchRequest, open_watch
 
-_REPORT_FILE = "report.xml"
 MAX_REPEATED_FILES = 10
 """More failing files than these are no accident, so the others are not run again."""
 
@@ -74,7 +74,7 @@ class CheckCommand:
             if self._instrument:
                 coverage = self._instrument.read(watch.folder)
                 return replace(result, coverage=coverage, measured=list(self._instrument.sources))
-            if self._request != WatchRequest() or not _may_be_disturbed(result):
+            if self._request != WatchRequest() or not mentions_hooks(result):
                 return result
             plain = replace(result, command=self._execute(step, watch, prelude=""))
             self._log_end(step, plain)
@@ -85,18 +85,8 @@ class CheckCommand:
 
         Their runner then keeps its exit code, since the command may ignore that, or try the tests again.
         """
-        if result.has_passed or result.is_doubtful:
-            return result
-        if _may_be_disturbed(result) or (self._instrument and result.report_problem):
-            return replace(result, is_doubtful=True)
         failed = _list_failed(result)
-        if not failed and result.coverage and result.coverage.problem:
-            return replace(result, is_doubtful=True)
-        if not (failed and (result.is_watched or result.is_runner_alone)):
-            return result
         files = sorted({file for file, _ in failed if file})[:MAX_REPEATED_FILES]
-        if not files:
-            return replace(result, is_doubtful=True)
         plain = CheckCommand(
             self._check, self._shell, tracked=self._paths.tracked, test_files=files, keeps_exit_code=True
         ).run(step)
@@ -123,7 +113,7 @@ class CheckCommand:
             return result
 
         if REPORT.search(self._script):
-            result = self._with_report_files(result, [watch.folder / _REPORT_FILE])
+            result = self._with_report_files(result, [watch.folder / REPORT_FILE])
         elif reports.has_conventional(self._script):
             result = self._with_report_files(result, conventional.list_written())
             result = replace(result, is_runner_alone=reports.only_runs_java_tests(self._script, folder))
@@ -141,7 +131,7 @@ class CheckCommand:
         return result
 
     def _execute(self, step: str, watch: Watch, *, prelude: str) -> CommandResult:
-        script = REPORT.sub(lambda _: shlex.quote(str(watch.folder / _REPORT_FILE)), self._script)
+        script = REPORT.sub(lambda _: shlex.quote(str(watch.folder / REPORT_FILE)), self._script)
         if self._test_files:
             paths = [file.removeprefix(f"{self._check.directory}/") for file in self._test_files]
             script = FILES.sub(lambda _: shlex.join(file_arguments(self._script, paths)), script)
@@ -218,18 +208,4 @@ def _files_of(report: SuiteReport) -> set[str]:
 
 
 def _list_failed(result: CheckResult) -> set[tuple[str, str]]:
-    cases = [*result.report.cases, *result.report.unloaded] if result.report else []
-    return {(case.file, case.function) for case in cases if case.outcome in ("failed", "error")}
-
-
-def _may_be_disturbed(result: CheckResult) -> bool:
-    """Return whether a check has failed, and mentions the hooks, as a test does that compares its environment.
-
-    Node's stack traces do not count, since the hooks are part of every `require`.
-    """
-    if result.has_passed or result.step != "check" or result.command.was_cut_off:
-        return False
-    cases = [*result.report.cases, *result.report.unloaded] if result.report else []
-    texts = [result.command.tail, *(case.message for case in cases)]
-    lines = [line for text in texts for line in text.splitlines() if PREFIX in line]
-    return any(not line.lstrip().startswith("at ") and _REPORT_FILE not in line for line in lines)
+    return {(file, function) for file, function, _ in flaky.count_failures(result)}

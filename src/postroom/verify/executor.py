@@ -18,6 +18,7 @@ from postroom.verify import flaky
 from postroom.verify.check_command import CheckCommand
 from postroom.verify.model import CheckResult, Instrument, Verification, VerifierWorkspace
 from postroom.verify.recipe import Recipe, needs_of, relies_on
+from postroom.verify.repeats import Repeat, choose_repeat
 from postroom.verify.testing.commands import without_report
 from postroom.verify.watching.watch import Sample
 
@@ -60,7 +61,7 @@ class RecipeExecutor:
             return self.run(commit, name=name, only=only, keep_edits=keep_edits)
         going_on = replace(self, keeps_going=list(self._select(only)) if self.workspace.is_clean else ())
         first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, confirms=True)
-        doubtful = [check for check, result in first.results.items() if result.is_doubtful]
+        doubtful = [check for check, result in first.results.items() if choose_repeat(result) is Repeat.WHOLE_CHECK]
         if not doubtful:
             return first
         again = self._with_prerequisites(doubtful, first, only)
@@ -159,7 +160,7 @@ class RecipeExecutor:
             keeps_exit_code=self.keeps_exit_code,
         )
         result = command.run(self._step_name("check", check, name))
-        if confirms:
+        if confirms and choose_repeat(result) is Repeat.FAILING_FILES:
             return command.confirm(result, self._step_name("check", check, "the failing test files"))
         return result
 

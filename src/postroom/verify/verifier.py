@@ -14,6 +14,7 @@ from postroom.verify.conditions import conditions_of, versions_of
 from postroom.verify.executor import RecipeExecutor, Selection
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipe import Recipe, essence_of, needs_of
+from postroom.verify.repeats import Repeat, choose_repeat
 from postroom.verify.results import Results, digest
 from postroom.verify.testing.linters import Diagnostic
 from postroom.verify.watching.watch import Sample
@@ -104,7 +105,11 @@ class Verifier(RecipeExecutor):
     def verify_twice(self, commit: str, *, name: str, only: Selection | None = None) -> Verification:
         """Like `verify`, but a failure that may be flaky counts only if a second run shows it too."""
         first = self.verify(commit, name=name, only=only)
-        unconfirmed = [check for check, result in first.failures.items() if _needs_repetition(result)]
+        unconfirmed = [
+            check
+            for check, result in first.failures.items()
+            if choose_repeat(result, is_reference=True) is not Repeat.NOTHING
+        ]
         if not unconfirmed:
             return first
         again = self._with_prerequisites(unconfirmed, first, only)
@@ -213,10 +218,3 @@ def _is_from_older_hooks(result: CheckResult) -> bool:
 def _list_problems(verification: Verification) -> dict[str, list[Diagnostic]]:
     """Return the checks that have failed, each with its findings if it is a linter."""
     return {name: sorted(result.diagnostics or ()) for name, result in verification.failures.items()}
-
-
-def _needs_repetition(result: CheckResult) -> bool:
-    """Return whether a failure may be that of a flaky test."""
-    if result.is_repeated or result.diagnostics or result.command.was_cut_off:
-        return False
-    return not result.report or bool(flaky.count_failures(result))

@@ -17,6 +17,7 @@ from postroom.verify.testing import cargo
 
 PREFIX = "postroom-watch-"
 RECORDS = "records"
+REPORT_FILE = "report.xml"
 COVERAGE = "coverage"
 _HOOKS = Path(__file__).with_name("hooks")
 _SHIMS = ("node", "go", "cargo")

@@ -1,0 +1,43 @@
+"""The one rule for repeating a check: a failure counts once it was seen again, without the hooks' interference."""
+
+from enum import Enum, auto
+
+from postroom.verify.flaky import count_failures
+from postroom.verify.model import CheckResult
+from postroom.verify.watching.watch import PREFIX, REPORT_FILE
+
+
+class Repeat(Enum):
+    """How much of a check has to run again."""
+
+    NOTHING = auto()
+    FAILING_FILES = auto()
+    """If they do not fail in the same way, the result becomes doubtful."""
+    WHOLE_CHECK = auto()
+
+
+def choose_repeat(result: CheckResult, *, is_reference: bool = False) -> Repeat:
+    """Without test names, only a result that `is_reference` for others is worth a whole run, as that of the base is."""
+    if result.has_passed or result.is_repeated:
+        return Repeat.NOTHING
+    files = {file for file, _, _ in count_failures(result)}
+    may_be_coverage = result.coverage and (result.report_problem or (result.coverage.problem and not files))
+    if result.is_doubtful or may_be_coverage or mentions_hooks(result):
+        return Repeat.WHOLE_CHECK
+    if files and (result.is_watched or result.is_runner_alone):
+        return Repeat.FAILING_FILES if any(files) else Repeat.WHOLE_CHECK
+    may_be_flaky = files or not (result.report or result.diagnostics or result.command.was_cut_off)
+    return Repeat.WHOLE_CHECK if is_reference and may_be_flaky else Repeat.NOTHING
+
+
+def mentions_hooks(result: CheckResult) -> bool:
+    """Return whether a check has failed, and mentions the hooks, as a test does that compares its environment.
+
+    Node's stack traces do not count, since the hooks are part of every `require`.
+    """
+    if result.has_passed or result.step != "check" or result.command.was_cut_off:
+        return False
+    cases = [*result.report.cases, *result.report.unloaded] if result.report else []
+    texts = [result.command.tail, *(case.message for case in cases)]
+    lines = [line for text in texts for line in text.splitlines() if PREFIX in line]
+    return any(not line.lstrip().startswith("at ") and REPORT_FILE not in line for line in lines)
