@@ -18,7 +18,7 @@ from postroom.git.files import delete
 from postroom.git.gitdir import GitDirectory
 from postroom.programs import claude_settings, program_for
 from postroom.verify.testing import reports
-from postroom.verify.testing.files import read_package
+from postroom.verify.testing.files import read_settings
 from postroom.verify.testing.model import BadReport
 from runners.repositories import files, make_repository, sh, workspace
 
@@ -68,7 +68,7 @@ ACCESSES: dict[str, tuple[str, str, Callable[[Path], object]]] = {
     "trial lists": (f"app/{SECRET}/cart.py", "", lambda root: [path.parent for path in project(root).files]),
     "trial expands scripts": ("app/package.json", PACKAGE, lambda root: roles.examine("npm test", project(root))),
     "trial breaks sources": ("app/cart.py", "", break_sources),
-    "package": ("package.json", PACKAGE, read_package),
+    "package": ("package.json", PACKAGE, lambda folder: read_settings(folder, "package.json")),
     "report": ("out/report.xml", REPORT, lambda root: read_reports(root, [root / "out/report.xml"])),
     "maven reports": (
         "java/app/target/surefire-reports/TEST-a.xml",

@@ -85,10 +85,9 @@ def digest_checks(git: Git, commit: str) -> str:
     """Return a digest of how a commit's CI checks a change. A new version of an action does not alter it."""
     entries = Listings(git).entries(commit)
     jobs = []
-    with open_commit(git, entries) as root:
-        for job in filter(checks_changes, ci.read_all(root, entries, Notes())):
-            commands = [(step.directory, step.text, step.environment, step.exports) for step in job.commands]
-            jobs.append((job.definition.tools, job.services, commands))
+    for job in filter(checks_changes, ci.read_all(open_commit(git, entries), entries, Notes())):
+        commands = [(step.directory, step.text, step.environment, step.exports) for step in job.commands]
+        jobs.append((job.definition.tools, job.services, commands))
     return digest(jobs)
 
 

@@ -49,10 +49,6 @@ class Folder:
                     break
         return files
 
-    def real_path(self) -> Path:
-        """Return `path` without links. Raise OSError if they lead out of the repository."""
-        return self.root / self._resolve("")
-
     def exists(self, name: str = "") -> bool:
         """Whether this folder, or a name in it, leads to something inside the repository."""
         try:

@@ -123,8 +123,8 @@ def without_calls(text: str) -> str:
 def _expand(command: str, folder: Folder) -> str:
     """Return one line for each program that runs."""
     lines = [command]
-    with suppress(ValueError, OSError):
-        steps = list_steps(command, folder.real_path())
+    with suppress(ValueError):
+        steps = list_steps(command, folder)
         lines = [_CALL_MARK + step.text if step.is_call else step.text for step in steps]
     seen: list[str] = []
     for number, line in enumerate(lines):  # grows during the loop

@@ -3,12 +3,11 @@
 import re
 import shlex
 from functools import cache, cached_property, partial
-from pathlib import Path
 from typing import NamedTuple
 
 from postroom.detect.candidates import task_files
+from postroom.detect.candidates.folder import Folder, table
 from postroom.verify.shell_syntax import is_assignment, program_name, split_chain, split_words
-from postroom.verify.testing.files import read_package, read_settings
 
 MAX_STEPS = 200
 MAX_DEPTH = 10
@@ -32,10 +31,10 @@ class ScriptStep(NamedTuple):
     """Whether it calls a script or a target, whose steps follow it."""
 
 
-def list_steps(command: str, folder: Path) -> list[ScriptStep]:
+def list_steps(command: str, folder: Folder) -> list[ScriptStep]:
     """Return the steps of a command that starts in `folder`, in the order in which they start.
 
-    Raise ValueError if the project's files cannot be read, or if its scripts call each other without end.
+    Raise ValueError if the project's scripts call each other without end.
     """
     lister = _StepLister(folder)
     lister.add_chain(command, depth=0)
@@ -45,16 +44,14 @@ def list_steps(command: str, folder: Path) -> list[ScriptStep]:
 class _StepLister:
     """Follows one command, with a limit on the steps of all the scripts that it calls."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Folder) -> None:
         self.steps: list[ScriptStep] = []
         self._folder = folder
         self._read_task_file = cache(partial(task_files.TaskFile, folder))
 
     @cached_property
     def _scripts(self) -> dict[str, str]:
-        scripts = read_package(self._folder).get("scripts")
-        if not isinstance(scripts, dict):
-            return {}
+        scripts = table(self._folder.json("package.json"), "scripts")
         return {name: script for name, script in scripts.items() if isinstance(script, str)}
 
     def add_chain(self, command: str, *, depth: int) -> None:
@@ -107,8 +104,8 @@ class _StepLister:
     def _runs_hooks(self, manager: str) -> bool:
         """Return whether `pretest` and `posttest` run with `test`."""
         if manager == "yarn":
-            return not read_settings(self._folder, ".yarnrc.yml")
-        return manager != "npm" or not re.search(r"(?m)^ignore-scripts *= *true", read_settings(self._folder, ".npmrc"))
+            return not self._folder.text(".yarnrc.yml")
+        return manager != "npm" or not re.search(r"(?m)^ignore-scripts *= *true", self._folder.text(".npmrc"))
 
     def _in_task_file(self, program: str, arguments: list[str]) -> list[str]:
         if program not in task_files.FILES:
@@ -116,14 +113,13 @@ class _StepLister:
         overrides = list(filter(is_assignment, arguments))
         targets = [word for word in arguments if word not in overrides]
         task_file = self._read_task_file(program, tuple(map(_parse_assignment, overrides)))
-        if not targets or not all(target in task_file for target in targets):
+        if not targets or not all(target in task_file.targets for target in targets):
             return []
         if len(targets) > 1:
             return [" ".join([program, *overrides, target]) for target in targets]
         [target] = targets
         commands = [" ".join([program, *overrides, other]) for other in task_file.prerequisites(target)]
-        variables = [*task_file.environment(), *overrides]
-        return commands + [" ".join([*variables, line]) for line in task_file.lines(target)]
+        return commands + task_file.lines(target)
 
 
 def _parse_assignment(word: str) -> tuple[str, str]:

@@ -23,15 +23,15 @@ _SHARD = re.compile(r"--(test-)?shard[= ]\S+")
 def list_omitted_checks(git: Git, recipe: Recipe) -> list[str]:
     """Return the commands, actions and unread jobs of the base's CI that may check a change, and that do not run."""
     entries = Listings(git).entries(recipe.base)
-    with open_commit(git, entries) as root:
-        unread = Notes()
-        names: list[str] = []
-        jobs = ci.read_all(root, entries, unread)
-        checks_before_merge = any(not job.definition.is_after_merge for job in jobs)
-        for job in jobs:
-            has_known_check = any(command.purpose.role in ("test", "lint", "browser") for command in job.commands)
-            if has_known_check or not (checks_before_merge and job.definition.is_after_merge):
-                names += _list_in_job(job, recipe, root)
+    root = open_commit(git, entries)
+    unread = Notes()
+    names: list[str] = []
+    jobs = ci.read_all(root, entries, unread)
+    checks_before_merge = any(not job.definition.is_after_merge for job in jobs)
+    for job in jobs:
+        has_known_check = any(command.purpose.role in ("test", "lint", "browser") for command in job.commands)
+        if has_known_check or not (checks_before_merge and job.definition.is_after_merge):
+            names += _list_in_job(job, recipe, root)
     return list(dict.fromkeys([*names, *unread.names]))
 
 

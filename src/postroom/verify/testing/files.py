@@ -1,10 +1,8 @@
 """Read files that untrusted code may have written."""
 
-import json
 import os
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 from postroom.core.untrusted import UntrustedFolder
 
@@ -25,14 +23,3 @@ def read_settings(folder: Path, name: str) -> str:
         if len(data) <= MAX_SETTINGS_BYTES:
             return data.decode("utf-8-sig", "replace").replace("\r\n", "\n")
     raise ValueError(f"{name} cannot be read")
-
-
-def read_package(folder: Path) -> dict[str, Any]:
-    """Return package.json. Raise ValueError if it is broken."""
-    try:
-        package = json.loads(read_settings(folder, "package.json") or "{}")
-    except RecursionError:
-        package = None
-    if not isinstance(package, dict):
-        raise ValueError("package.json cannot be read")
-    return package
