@@ -40,7 +40,6 @@ def test_commands_that_prove_nothing_get_their_verdict(trial, setup, check, verd
     outcome = trial.run(setup=setup, check=check)
     assert outcome.verdict == verdict
     assert reason in outcome.reason
-    assert ("failed as it should" in trial.endings) == (verdict == "unproved")
     assert any(trial.folder.glob("data/results/*")) == (verdict in ("unproved", "blind"))
 
 
@@ -238,7 +237,10 @@ def test_a_linter_is_kept_only_if_it_can_fail_and_a_right_guess_runs_once(trial)
     assert [check["name"] for check in outcome.settings["checks"]] == ["tests", "flake8"]
     assert outcome.recipe.left_out == {"mypy || true": "it was not seen to fail on broken code"}
     assert trial.steps.count("setup") == 1
-    assert [step for step in trial.steps if "tests" in step] == ["check tests", "check tests on broken cart.py"]
+    assert [step for step in trial.steps if "tests" in step] == [
+        "check tests",
+        "check tests on deliberately broken cart.py",
+    ]
 
 
 def test_a_folder_without_tests_is_not_tried_and_is_named_as_unchecked(trial):

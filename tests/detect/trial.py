@@ -56,7 +56,6 @@ class Trial:
         self.questions = []
         self.warnings = []
         self.steps = []
-        self.endings = []
         self.interrupts_at = None
         self.variables = {
             "PATH": f"{self.folder}/bin:{os.environ['PATH']}",
@@ -111,8 +110,6 @@ class Trial:
             self.warnings.append(text)
         elif kind == "step":
             self.steps.append(text.partition(":")[0])
-        elif kind == "result":
-            self.endings.append(text.partition(",")[0])
 
     def _ask(self, commands):
         self.questions.append(commands)

@@ -8,14 +8,12 @@ from postroom.core.checks import MAX_CHECKS, Check
 from postroom.detect import hook
 from postroom.detect.choice import Choice
 from postroom.detect.combination import NamedCheck, name_checks
-from postroom.detect.model import TrialOutcome
 from postroom.detect.proof import ci_steps
 from postroom.detect.proof.base import describe_failure, has_stopped_at_linter, recipe_of, tally_of
 from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import CheckProposer
-from postroom.detect.remedies import describe_missing, find_error, find_failed_download
+from postroom.detect.remedies import as_sentence, describe_missing, find_error, find_failed_download
 from postroom.verify.recipe import Recipe, setup_of
-from postroom.verify.recipe_sources import with_findings
 
 MAX_SHOWN_COMMAND = 120
 
@@ -46,7 +44,6 @@ class Guess:
         for choice in self._choices:
             while choice.is_open:
                 self._try(choice)
-                self._keep_progress()
         while self._set_up():
             if depth == "tests" or not self._drop_unfit():
                 return self._recipe().checks
@@ -92,7 +89,6 @@ class Guess:
             owners = [choice for choice in self._choices if choice.check and setup_of(choice.check) == setup]
             for choice in owners:
                 choice.record_failed_setup(describe_failure(choice.part.name, failure))
-            self._keep_progress()
             for entry in entries:
                 if not owners and setup_of(entry.check) == setup:
                     self._drop(entry, f"its setup fails: {find_error(failure.command.tail)}")
@@ -110,16 +106,10 @@ class Guess:
             result = describe_failure(choice.part.name, base.results[name])
         else:
             result = self._prover.judge_part(recipe, base, choice.part)
+        if result.step:
+            error = find_error(result.messages or result.output)
+            self._steps.progress.report("warning", as_sentence(f"{result.reason}: {error}"))
         choice.record(base.checks[0], result, has_run_tests=bool(tally and tally.passed and tally.failing))
-
-    def _keep_progress(self) -> None:
-        tried = [choice for choice in self._choices if choice.attempts]
-        checks = [choice.best.check for choice in tried]
-        recipe = with_findings(self._steps.recipe, setup=None, check=None, only=None, checks=checks)
-        results = [choice.result for choice in tried]
-        self._steps.progress.keep(
-            TrialOutcome(verdict="partial", reason="the search has not ended", recipe=recipe, results=results)
-        )
 
     def _drop(self, entry: NamedCheck, reason: str) -> None:
         self._dropped.add((entry.check.directory, entry.check.command))

@@ -3,7 +3,7 @@
 import json
 import time
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from pathlib import Path
 from typing import Self, TypedDict
 
@@ -42,14 +42,13 @@ class Journal:
     """The agent's best and latest recipes, until the user has decided about them."""
     caveats: list[str] = field(default_factory=list)
     """What the agent has said about those."""
-    setup_s: float = 0
-    checks_s: float = 0
 
     @classmethod
     def open(cls, config: SandboxConfig) -> Self:
         file = recipes_folder(config) / "journal"
         with suppress(OSError, ValueError, TypeError):  # missing, or of another release
-            return cls(file=file, **json.loads(file.read_text()))
+            values = json.loads(file.read_text())
+            return cls(file=file, **{known.name: values[known.name] for known in fields(cls) if known.name in values})
         return cls(file=file)
 
     def begin(self, scope: str) -> None:

@@ -16,7 +16,7 @@ from postroom.verify.setups import is_manifest
 
 Edit = Callable[[str, bytes], bytes]
 """Gets a file's path and content, and returns the broken content."""
-TREE = "broken code"
+TREE = "deliberately broken code"
 """The name of the mutated tree in progress messages."""
 MAX_BYTES = 16 * 1024 * 1024
 _PRODUCT = "9973 * 9967"

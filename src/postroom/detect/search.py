@@ -130,7 +130,6 @@ class _Trial:
         outcome = self.finish(guessed) if is_complete else guessed
         if is_complete and (outcome.is_preview_open or not outcome.preview_gap):
             return outcome
-        progress.keep(outcome)
         if progress.offer_agent(outcome):
             loop = AgentLoop(self._prover, outcome, known)
             proposed = loop.run()
@@ -142,7 +141,6 @@ class _Trial:
     def finish(self, outcome: TrialOutcome) -> TrialOutcome:
         """Try the recipe's preview. A new one is added only by the trial that searches for it."""
         steps = self._steps
-        steps.progress.keep(outcome)
         recipe = outcome.recipe
         earlier_notes = steps.notes
         steps.notes = list(outcome.notes)

@@ -1,7 +1,6 @@
 """Perform the steps of a trial, in a check workspace of its own. `search.py` decides which one follows."""
 
 import shutil
-import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
@@ -43,7 +42,7 @@ class TrialProgress(Progress):
     """Sends a trial's progress to `report`, as a kind and a line of text.
 
     `ask` gets the commands from CI that would run outside a sandbox, and `offer_agent` the outcome that falls short.
-    Both return whether the user agrees. `keep` gets the best outcome so far, which is shown after an interrupt.
+    Both return whether the user agrees.
     """
 
     def __init__(
@@ -51,20 +50,16 @@ class TrialProgress(Progress):
         report: Callable[[str, str], None],
         ask: Callable[[str], bool],
         offer_agent: Callable[[TrialOutcome], bool] = lambda _: False,
-        keep: Callable[[TrialOutcome], None] = lambda _: None,
     ) -> None:
         super().__init__(report)
         self.ask = ask
         self.offer_agent = offer_agent
-        self.keep = keep
         self.status = ""
         """The present step, and the end of its output."""
         self._step = ""
         self.has_seen_marker = False
         """Whether some output has shown that a broken file was run."""
         self.refused: set[str] = set()
-        self._is_probing = False
-        self._held: tuple[str, CommandResult] | None = None
 
     def begin(self, step: str, script: str) -> None:
         self._step = step
@@ -78,27 +73,7 @@ class TrialProgress(Progress):
 
     def end(self, step: str, result: CommandResult) -> None:
         self._step = ""
-        if self._is_probing and step.startswith("check"):
-            self._held = (step, result)
-        else:
-            super().end(step, result)
-
-    @contextmanager
-    def probing(self) -> Iterator[None]:
-        """Hold back the result of a check on broken files until `end_probe`: its failures may all be old ones."""
-        self.has_seen_marker = False
-        self._is_probing = True
-        try:
-            yield
-        finally:
-            self._is_probing = False
-
-    def end_probe(self, *, has_new_failure: bool) -> None:
-        if self._held:
-            step, result = self._held
-            self._held = None
-            ending = "failed as it should" if has_new_failure else "no new failure"
-            super().end(step, result._replace(failure=ending))
+        super().end(step, result)
 
     def show_agent(self, action: str) -> None:
         """Show what the agent does. During a command it is no step, since it would get that command's result."""
@@ -214,12 +189,7 @@ class TrialSteps:
     def set_up(self, recipe: Recipe) -> list[tuple[Check, CheckResult]]:
         """Check out the base with a recipe's setups, and return those that fail."""
         self.workspace.checkout(self.commit, recipe)
-        if self.workspace.is_set_up:
-            return []
-        started_at = time.monotonic()
-        failures = self.verifier(recipe).set_up()
-        self.journal.setup_s = time.monotonic() - started_at
-        return failures
+        return [] if self.workspace.is_set_up else self.verifier(recipe).set_up()
 
     def open_second_checkout(self) -> Shell:
         """Return a shell for the agent. Its files, its home and the hosts that it reaches count for no proof."""

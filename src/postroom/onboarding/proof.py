@@ -1,7 +1,6 @@
 """Run a runner's trial, and keep its record."""
 
 import asyncio
-import math
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -11,7 +10,7 @@ from postroom.core.settings import Runner, Settings
 from postroom.detect.journal import Journal
 from postroom.detect.model import Budget, FailedTrial, PartResult, Search, TrialOutcome, TrialRequest
 from postroom.git.repository import Git
-from postroom.onboarding import agent_offer, plan, summary
+from postroom.onboarding import agent_offer, plan
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.limits import choose_limits
 from postroom.onboarding.trial_agent import TrialAgent
@@ -20,7 +19,6 @@ from postroom.runners.configuration.environment import Secrets, reserve_for_serv
 from postroom.runners.configuration.variants import config_of, tried_commands, variants
 from postroom.verify.causes import end_with_cause
 from postroom.verify.project import FILE
-from postroom.verify.project_file import render
 from postroom.verify.recipe import Recipe
 
 SHOWN_LINES = 20
@@ -80,7 +78,6 @@ def prove(
     if runner.sandbox:
         place += ", inside the sandbox"
     dialog.say(f"{_TASKS[search]} {place}:")
-    so_far: list[TrialOutcome] = []
 
     def offer_agent(guessed: TrialOutcome) -> bool:
         assert budget
@@ -97,30 +94,15 @@ def prove(
                 report=dialog.progress,
                 ask=partial(allow_ci_commands, dialog),
                 offer_agent=offer_agent,
-                keep=so_far.append,
                 failed=failed,
             )
     except KeyboardInterrupt:
-        if search != "preview":
-            if so_far:
-                _show_unfinished(so_far[-1], runner, dialog)
-            if resumes:
-                dialog.say("To go on, repeat the command. Checks that have passed and any agent's recipe are kept.")
+        if resumes and search != "preview":
+            dialog.say("To go on, repeat the command. Checks that have passed and any agent's recipe are kept.")
         raise
     _show_output(outcome, dialog)
     agent_offer.show_proposal(outcome, dialog)
     return outcome
-
-
-def _show_unfinished(outcome: TrialOutcome, runner: Runner, dialog: Dialog) -> None:
-    _show_output(outcome, dialog)
-    problems = summary.describe_problems(outcome, runner, with_remedies=False)
-    rows = [*summary.describe_checks(outcome, Recipe([])), *problems]
-    dialog.say()
-    dialog.show("Interrupted, so no settings were written. So far:", rows)
-    if outcome.settings:
-        dialog.say(f"The best recipe so far, as a {FILE}:")
-        dialog.quote(render(outcome.settings))
 
 
 def prove_again(runner: Runner, settings: Settings, dialog: Dialog) -> TrialOutcome:
@@ -135,15 +117,6 @@ def prove_again(runner: Runner, settings: Settings, dialog: Dialog) -> TrialOutc
 
 def open_journal(runner: Runner, settings: Settings) -> Journal:
     return Journal.open(config_of(variants(runner)[0], settings.data.resolve(), private=()).sandbox_config)
-
-
-def describe_duration(runner: Runner, settings: Settings) -> str:
-    """Say how long a trial is expected to take."""
-    journal = open_journal(runner, settings)
-    if not journal.checks_s:
-        return "That takes at least as long as installing and testing by hand, and longer if commands fail."
-    seconds = math.ceil(journal.setup_s + journal.checks_s)
-    return f"Expect up to {math.ceil(2 * seconds / 60)} min: setup and checks took {seconds} s last time."
 
 
 def record(runner: Runner, outcome: TrialOutcome, settings: Settings) -> None:

@@ -103,7 +103,7 @@ class RunnerSteps:
         rows = list(access)
         if self.runs_trial:
             rows.append(("trial", _describe_trial(plan.planned_runner)))
-            rows.append(("", proof.describe_duration(plan.planned_runner, self.settings)))
+            rows.append(("", "That takes at least as long as installing and testing by hand."))
         rows += purpose
         if "runner" in plan.tables:
             rows += self._describe_runner()

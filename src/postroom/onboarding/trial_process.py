@@ -44,7 +44,6 @@ def run_trial(
     report: Callable[[str, str], None],
     ask: Callable[[str], bool] = lambda _: False,
     offer_agent: Callable[[TrialOutcome], bool] = lambda _: False,
-    keep: Callable[[TrialOutcome], None] = lambda _: None,
     failed: TrialOutcome | None = None,
 ) -> TrialOutcome:
     """Run a trial in a new process, and return its outcome. The functions are those of `TrialProgress`.
@@ -63,8 +62,6 @@ def run_trial(
             if kind in ("question", "offer"):
                 agrees = ask(content) if kind == "question" else offer_agent(TrialOutcome.from_json(content))
                 print("y" if agrees else "n", end="", file=process.stdin, flush=True)
-            elif kind == "so_far":
-                keep(TrialOutcome.from_json(content))
             else:
                 report(kind, content)
         return TrialOutcome(verdict="impossible", reason="the trial's process was ended")
@@ -95,9 +92,6 @@ class _Caller(child_process.Parent):
     def offer_agent(self, outcome: TrialOutcome) -> bool:
         return self._agrees("offer", outcome.as_json())
 
-    def keep(self, outcome: TrialOutcome) -> None:
-        self.report("so_far", outcome.as_json())
-
     def _agrees(self, kind: str, content: Any) -> bool:
         self.report(kind, content)
         return self.read_answer() == b"y"
@@ -127,7 +121,7 @@ def main() -> None:
                 Environment(**environment),
                 TrialAgent(**agent),
                 scratch=scratch,
-                progress=TrialProgress(caller.report, caller.ask, caller.offer_agent, caller.keep),
+                progress=TrialProgress(caller.report, caller.ask, caller.offer_agent),
                 failed=TrialOutcome.from_json(failed) if failed else None,
                 interruption=caller.find_interruption,
             )

@@ -2,13 +2,10 @@
 
 from dataclasses import dataclass, field, replace
 
-from postroom.detect import mutation
 from postroom.detect.model import PartResult, TrialOutcome
 from postroom.detect.remedies import as_sentence, describe_missing, find_error
 from postroom.git.limits import some_of
 from postroom.onboarding.dialog import Dialog
-from postroom.sandbox.model import CommandResult
-from postroom.sandbox.progress import Progress
 from postroom.standalone import blindness
 from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import CheckedChange
@@ -29,15 +26,6 @@ class Attempt:
     """Why the recipe's tests do not work on the base."""
     blindness: str = ""
     """Why the report's pass means nothing, as a clause."""
-
-
-class ChangeProgress(Progress):
-    """Shows a failure on broken code as the good news that it is."""
-
-    def end(self, step: str, result: CommandResult) -> None:
-        if result.failure and step.startswith("check") and step.endswith(mutation.TREE):
-            result = result._replace(failure="failed as it should")
-        super().end(step, result)
 
 
 def show_results(checked: CheckedChange, dialog: Dialog) -> None:

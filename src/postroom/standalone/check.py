@@ -18,7 +18,8 @@ from postroom.onboarding import registries
 from postroom.onboarding.dialog import Dialog, one_line
 from postroom.sandbox import bubblewrap, quarantine
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.standalone.attempt import Attempt, ChangeProgress, assess, show_results
+from postroom.sandbox.progress import Progress
+from postroom.standalone.attempt import Attempt, assess, show_results
 from postroom.standalone.configuration import Configuration
 from postroom.standalone.memory import Remembered
 from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
@@ -200,7 +201,7 @@ class BranchCheck:
             head=revisions.head,
             recipe=with_omissions(replace(outcome.recipe, base=revisions.base.commit)),
             environment=self._environment,
-            log=ChangeProgress(self.timer.progress, self._transcript),
+            log=Progress(self.timer.progress, self._transcript),
             merge=True,
             quarantine=revisions.subject,
         )

@@ -18,7 +18,7 @@ from postroom.review.execution import commit_test
 from postroom.review.reproduction import Reproducer
 from postroom.review.reviewer import Reviewer, check_out_for_reviewer, reviewing_program
 from postroom.sandbox.config import SandboxConfig
-from postroom.standalone.attempt import ChangeProgress
+from postroom.sandbox.progress import Progress
 from postroom.standalone.configuration import Configuration
 from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
 from postroom.standalone.model_access import ModelAccess
@@ -28,7 +28,7 @@ from postroom.verify.evidence.model import Finding
 from postroom.verify.results import digest
 
 
-class _ReviewProgress(ChangeProgress):
+class _ReviewProgress(Progress):
     """Shows the outcome of each test whole. A step's name would be cut."""
 
     def announce(self, step: str) -> None:

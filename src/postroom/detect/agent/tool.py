@@ -69,11 +69,9 @@ class RecipeTool:
     def _keep_if_best(self, outcome: TrialOutcome, content: bytes) -> None:
         rival = self.best or self._guessed
         adds_nothing = self._guessed.is_complete and outcome.recipe.preview == self._guessed.recipe.preview
-        if outcome.rank <= rival.rank and not adds_nothing:
-            self._steps.progress.keep(outcome)
-            if outcome.has_passed:
-                self.best = outcome
-                self.best_content = content
+        if outcome.has_passed and outcome.rank <= rival.rank and not adds_nothing:
+            self.best = outcome
+            self.best_content = content
 
     def _prove(self, project: Project) -> TrialOutcome:
         recipe = Recipe.of(project)

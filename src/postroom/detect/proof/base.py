@@ -126,8 +126,6 @@ class BaseRuns:
                     run = series.run(check, key, after)  # it may read what the tests write, as `coverage report` does
             self._runs[key] = run
             runs.append(run._replace(check=check))
-        if not (only or any(run.has_failed for run in runs)):
-            steps.journal.checks_s = sum(run.result.command.duration_s for run in runs)
         return BaseRun(runs)
 
     def has_set_up(self, recipe: Recipe) -> bool:

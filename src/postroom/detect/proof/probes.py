@@ -168,11 +168,12 @@ class Probes:
 
         @contextmanager
         def after_setup() -> Iterator[None]:
-            with steps.progress.probing(), around():
+            steps.progress.has_seen_marker = False
+            with around():
                 yield
 
         only = {self._check.name: test_files}
-        name = f"broken {paths[0]}" if len(paths) == 1 else f"{len(paths):,} broken files"
+        name = f"deliberately broken {paths[0]}" if len(paths) == 1 else f"{len(paths):,} deliberately broken files"
         verifier = replace(self._verifier, keeps_exit_code=bool(test_files))
         verification = verifier.run(commit, name=name, only=only, around=after_setup)
         if reason := steps.shell.interruption():  # that may be what has made the command fail
@@ -183,7 +184,6 @@ class Probes:
         is_new = result.step == "check" and has_failed(result, base=self._base)
         if test_files and not has_marker:  # a part of the suite may fail for an old test, or for its low coverage
             is_new = False
-        steps.progress.end_probe(has_new_failure=is_new)
         return _BrokenRun(result, is_new, has_marker)
 
 
