@@ -2,7 +2,6 @@
 
 import re
 import stat
-import tomllib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from os.path import exists
@@ -60,10 +59,7 @@ class RecipeFile:
         text = self.render()
         mode = stat.S_IMODE(self.path.stat().st_mode) if self.path.exists() else None
         write_atomically(self.path, text, mode=mode)
-        note = f"Wrote {FILE}. Commit it. Until it is on {self.runner.base}, Postroom uses a copy in its own settings."
-        if project_file.needs_0_6(tomllib.loads(text)):
-            note += " The file needs Postroom 0.6 or newer."
-        return note
+        return f"Wrote {FILE}. Commit it. Until it is on {self.runner.base}, Postroom uses a copy in its own settings."
 
     def refuse_private(self, secrets: Secrets, *, data: Path, by_hand: Mapping[str, Any]) -> None:
         """Raise ValueError if the recipe has a secret or a path of this machine that the repository does not have.

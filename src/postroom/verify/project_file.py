@@ -22,14 +22,6 @@ _COMMENTS = {
 }
 _SECTIONS = ("left_out", "preview")
 """These tables get a header, since they would make long lines."""
-_KEYS_OF_0_5 = {
-    "": {"setup", "check", "only", "directory", "tests", "checks", "unchecked", "preview", "instructions"},
-    "checks": {"name", "directory", "setup", "prepare", "command", "only", "tests", "environment", "tools", "services"},
-    "services": {"name", "command", "port", "host", "user", "password", "database"},
-    "tools": {"python", "node"},
-    "preview": {"command", "port", "directory"},
-}
-_VERSION_OF_0_5 = re.compile(r"\d{1,3}(\.\d{1,3})?")
 _STRING_OR_COMMENT = re.compile(r"""(?s)"{3}(?:\\.|[^\\])*?"{3,5}|'{3}.*?'{3,5}|"(?:\\.|[^"\\])*"|'[^']*'|(#[^\n]*)""")
 
 
@@ -62,29 +54,11 @@ def edit(text: str, changes: Mapping[str, Any]) -> str:
     displaced = [comment for comment in _list_comments(text) if comment not in kept]
     if displaced:
         edited += "\n" + "\n".join(displaced) + "\n"
-    if not needs_0_6(expected):
-        edited = edited.replace(NEEDS_0_6, "")
-    elif NEEDS_0_6 not in edited:
+    if NEEDS_0_6 not in edited:
         edited = NEEDS_0_6 + edited
     if parse_toml(edited) != expected:
         raise ValueError("its tables are spread over the file")
     return edited
-
-
-def needs_0_6(value: Any, key: str = "") -> bool:
-    """Return whether release 0.5 refuses these settings, or the value of one `key` in them."""
-    if key not in _KEYS_OF_0_5:
-        return False
-    if isinstance(value, list):
-        return any(needs_0_6(item, key) for item in value)
-    table = {"name": value} if isinstance(value, str) else value
-    if table.keys() - _KEYS_OF_0_5[key]:
-        return True
-    if key == "tools":
-        return not all(map(_VERSION_OF_0_5.fullmatch, table.values()))
-    if key == "services":
-        return not table.get("command") and table["name"] not in ("postgresql", "redis", "mysql")
-    return any(needs_0_6(item, name) for name, item in table.items())
 
 
 def _render_with_comments(settings: Mapping[str, Any]) -> str:
