@@ -185,7 +185,7 @@ def test_a_step_counts_if_a_later_one_fails_in_its_place(read_ci):
 @pytest.mark.parametrize("step", ["flake8 --exit-zero", "twine check dist/*", "npm audit", "tox -e docs"])
 def test_a_check_that_the_rules_never_try_is_named(read_ci, step):
     root, jobs = read_ci(["pytest", step])
-    result = account_for_steps(jobs, Recipe([]), root, directory="")
+    result = account_for_steps(jobs, Recipe([Check(command="pytest")]), root, directory="")
     assert result.gaps == {}
     assert list(result.excused.values()) == [[f"`{step}`"]]
 
@@ -213,3 +213,9 @@ def test_an_unknown_step_is_a_gap_whatever_its_job_is_called(tmp_path, step):
 def test_a_step_that_prepares_the_machine_is_no_gap(read_ci, step):
     root, jobs = read_ci([step, "pytest"])
     assert account_for_steps(jobs, Recipe([Check(command="pytest")]), root, directory="").gaps == {}
+
+
+def test_a_tox_that_another_command_replaces_is_named(read_ci):
+    root, jobs = read_ci(["tox"])
+    result = account_for_steps(jobs, Recipe([Check(command="pytest")]), root, directory="")
+    assert list(result.excused.values()) == [["`tox`"]]

@@ -25,8 +25,8 @@ def omitted(trial):
         trial.commit(FILES | files)
         git = Git(trial.repository)
         entries = [Check(command=check) if isinstance(check, str) else check for check in checks]
-        recipe = with_omissions(Recipe(entries, base=git.resolve("HEAD"), **settings))
-        return recipe.list_omissions(git, recipe)
+        recipe = with_omissions(git, Recipe(entries, base=git.resolve("HEAD"), **settings))
+        return list(recipe.omissions)
 
     return find
 
@@ -36,6 +36,7 @@ def omitted(trial):
     [
         (["pytest", "pyright", {"uses": "acme/scan@v2"}], "pytest", ["pyright", "acme/scan"]),
         (["pip install .", "rm -rf build", {"uses": "actions/setup-go@v5"}, "pytest --cov"], "python -m pytest", []),
+        (["python -VV", "pytest"], "pytest", []),
         (["pytest tests/"], "pytest", []),
         (["pytest", "pytest --run-slow", "npx jest"], "pytest", ["pytest --run-slow", "npx jest"]),
         (["pytest", {"run": "Invoke-Pester\n-CI", "shell": "pwsh"}], "pytest", ["pwsh: Invoke-Pester -CI"]),

@@ -64,6 +64,7 @@ def test_a_linter_behind_tox_leaves_no_doubt_about_a_line_that_did_not_run(check
     result = check_change(BASE | workflow("python -m unittest", "tox -e lint"), change, "--json")
     [lines] = json.loads(result.stdout)["lines"]
     assert lines["not_run"] == [[3, 3]]
+    assert "check tox lint" in list_checks(result)
     assert not [step for step in list_checks(result) if "crashes" in step]
 
 
@@ -187,3 +188,10 @@ def test_a_refused_host_is_learned_from_the_base_and_never_from_the_change(shop,
         assert result.returncode == 1
         assert "The sandbox refused 192.0.2.2" in result.stdout
     assert set(requested) == {"http://192.0.2.1:80/"}
+
+
+def test_a_file_that_ci_starts_is_named_only_if_no_check_has_run_it(check_change):
+    steps = workflow("python -m unittest", "python test_cart.py", "python tests/load.py")
+    result = check_change(BASE | steps | {"tests/load.py": "import cart\n"}, FIX, "--json")
+    [finding] = [finding for finding in json.loads(result.stdout)["findings"] if finding["kind"] == "ci_checks_not_run"]
+    assert finding["names"] == ["tests/load.py"]

@@ -42,6 +42,8 @@ def _label(command: str) -> str:
     if not words:
         return "lint"
     program = words[0].rpartition("/")[2]
+    if program in ("tox", "nox") and len(words) > 1:  # each of their environments is another check
+        return f"{program} {words[-1]}"
     if len(words) > 1 and words[1] in ("format", "fmt"):
         return f"{program} {words[1]}"
     return program

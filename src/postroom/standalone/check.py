@@ -199,7 +199,7 @@ class BranchCheck:
             config,
             base=revisions.base,
             head=revisions.head,
-            recipe=with_omissions(replace(outcome.recipe, base=revisions.base.commit)),
+            recipe=with_omissions(self.git, replace(outcome.recipe, base=revisions.base.commit)),
             environment=self._environment,
             log=Progress(self.timer.progress, self._transcript),
             merge=True,

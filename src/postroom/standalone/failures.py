@@ -4,6 +4,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from postroom.detect.model import PartResult
+from postroom.detect.omissions import with_omissions
 from postroom.detect.proof.base import describe_failure, has_failed, has_stopped_at_linter, tally_of
 from postroom.sandbox.isolation import Contacts
 from postroom.verify.change_check import CheckedChange
@@ -47,9 +48,10 @@ def without_check(checked: CheckedChange, name: str) -> CheckedChange:
     """Leave out a check. Its setup stays, since the others have run with that."""
     recipe = checked.verifier.recipe
     check = next(check for check in recipe.checks if check.name == name)
+    recipe = recipe.with_check(replace(check, command=""))
     results = {other: result for other, result in checked.verification.results.items() if other != name}
     return replace(
         checked,
-        verifier=replace(checked.verifier, recipe=recipe.with_check(replace(check, command=""))),
+        verifier=replace(checked.verifier, recipe=with_omissions(checked.verifier.git, recipe)),
         verification=replace(checked.verification, results=results),
     )

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from enum import StrEnum
 from fnmatch import fnmatchcase
@@ -60,8 +60,8 @@ class Recipe:
     """The source of each of those settings."""
     overridden: Sequence[str] = field(default=(), compare=False)
     """The settings in `.postroom.toml` that are not used."""
-    list_omissions: Callable[[Git, "Recipe"], Sequence[str]] | None = field(default=None, compare=False)
-    """Names the checks of the base's CI that it does not run. `detect/omissions.py` supplies this."""
+    omissions: Sequence[str] = field(default=(), compare=False)
+    """The checks of the base's CI that it lacks. A step that only runs some test files is named by their paths."""
 
     @classmethod
     def of(cls, project: Project, *, base: str = "") -> Self:

@@ -139,6 +139,7 @@ REMOVED_MODULES = {
     "verify.alongside": ["verify.plan.decide"],
     "verify.evidence.trees": ["verify.plan.decide"],
     "verify.evidence.base_results": ["verify.evidence.samples"],
+    "detect.proof.omitted_steps": ["detect.proof.ci_steps"],
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""
 

@@ -34,7 +34,7 @@ _SKIPPED = re.compile(
     r"|(echo|cat|printf)\b[^>]*$|(source|\.) \S*activate$|uv (venv|python|cache)\b|poetry (config|env|self)\b"
     r"|(npm|pnpm|yarn) (config|cache|store|ls|list|set)\b|npm .*( -\w?g|--global)\b|yarn global"
     r"|git (fetch|config|submodule)"
-    r"|(python\S* -m )?pip3? (list|freeze|show)|.* (--version|-V)$|(?!pytest|[tn]ox)\w+ -v$"
+    r"|(python\S* -m )?pip3? (list|freeze|show)|.* (--version|-VV?)$|(?!pytest|[tn]ox)\w+ -v$"
     r"|(curl|wget) .*\| *(sudo +)?((ba)?sh|python)"
     r"|.*\b(sudo|apt|apt-get|apk|brew|docker|docker-compose|systemctl|coveralls|codecov|pg_isready|wait-for\S*)(\s|$)"
     r"|.*\b(GITHUB_(OUTPUT|PATH|ENV|STEP_SUMMARY)|playwright install|cypress install|(npm|pnpm|yarn|pip)[ -]audit)\b"

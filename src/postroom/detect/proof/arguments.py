@@ -9,6 +9,7 @@ from postroom.core.checks import Check
 from postroom.detect.ci.roles import without_calls
 from postroom.verify.testing import scripts
 
+RUNNER_NAMES = {"pytest", "unittest", "discover", "manage.py", "test", "--test", "jest", "vitest", "mocha"}
 _LAUNCHER = re.compile(
     r"(python[\d.]*|uvx?|poetry|pdm|pipenv|npm|npx|pnpm|yarn|bunx?|node|corepack|(ba)?sh|env|cross-env|export|exec|run"
     r"|coverage|c8|nyc|time|pipefail)(@.*)?"

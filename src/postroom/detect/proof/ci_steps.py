@@ -3,22 +3,28 @@
 import re
 import textwrap
 from collections.abc import Iterator, Sequence
+from posixpath import join, normpath
 
+from postroom.detect import ci
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.commands import Command, ResolvedJob
-from postroom.detect.ci.model import CiStep
+from postroom.detect.ci.model import CiStep, Notes
 from postroom.detect.ci.roles import examine, has_browser_tests, without_calls
 from postroom.detect.ci.steps import is_side_check, is_threshold, provisions, runs_in_container
+from postroom.detect.commit_folder import open_commit
 from postroom.detect.parts import folder_of, is_within
 from postroom.detect.proof import arguments
 from postroom.detect.proof.account import Account
-from postroom.verify.recipe import Recipe, reason_to_leave_out
+from postroom.git.listings import Listings
+from postroom.git.repository import Git
+from postroom.verify.recipe import Recipe, is_test, reason_to_leave_out
 from postroom.verify.shell_syntax import find_programs
 from postroom.verify.testing import scripts
 
 MAX_NAME = 80
 UNEXPLAINED = "Steps of CI that no check runs, and that have no reason in `left_out`"
 TASK_RUNNER = re.compile(r"(tox|nox|hatch)\b")
+_SHARD = re.compile(r"--(test-)?shard[= ]\S+")
 _MAY_TEST = re.compile(r"(?i)(?<!la)tests?\b(?! +[-!\"$])")
 _MAY_CHECK = re.compile(r"(?i)(?<!health)(?<!health[_-])check(?!out)|lint|verif|validat|--exit-code|git (diff|status)")
 _UTILITY = re.compile(
@@ -31,30 +37,76 @@ def account_for_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder,
     """A step that starts a known test runner is judged by the test files, and one that installs by the tests' pass."""
     account = Account()
     for job in filter(checks_changes, jobs):
-        for command in job.commands:
-            if is_elsewhere(command, directory) or provisions(command) or is_used(command, recipe, root):
-                continue
-            if unit_test_calls(command) and not is_side_check(command):
-                for linter in find_unused_linters(command, recipe, root):
-                    reason = reason_to_leave_out(recipe, linter) or "the script that runs the tests also names it"
-                    account.excused[reason].append(f"`{linter}`")
-                continue
-            name = name_of(command.text)
-            _enter(account, f"`{name}`", reason_to_leave_out(recipe, name) or _find_reason(command, job))
-        for step in job.definition.foreign_steps:
-            if not is_elsewhere(step, directory):
-                name = name_of(step.script)
-                _enter(account, f"`{name}`", reason_to_leave_out(recipe, name) or _excuse_foreign_step(step, job))
+        for name, excuse in _find_unused_steps(job, recipe, root, directory):
+            if reason := reason_to_leave_out(recipe, name) or excuse:
+                account.excused[reason].append(f"`{name}`")
+            else:
+                account.gaps[UNEXPLAINED].append(f"`{name}`")
         for name in job.definition.omitted:
             account.excused[reason_to_leave_out(recipe, name) or "it has no counterpart here"].append(name)
     return account
 
 
-def _enter(account: Account, name: str, reason: str) -> None:
-    if reason:
-        account.excused[reason].append(name)
-    else:
-        account.gaps[UNEXPLAINED].append(name)
+def list_omitted_checks(git: Git, recipe: Recipe) -> list[str]:
+    """Return the commands, actions and unread jobs of the base's CI that may check a change, and that do not run."""
+    entries = Listings(git).entries(recipe.base)
+    root = open_commit(git, entries)
+    unread = Notes()
+    names: list[str] = []
+    jobs = ci.read_all(root, entries, unread)
+    checks_before_merge = any(not job.definition.is_after_merge for job in jobs)
+    for job in jobs:
+        if deploys(job) and not checks_changes(job):
+            continue
+        has_known_check = any(command.purpose.role in ("test", "lint", "browser") for command in job.commands)
+        if has_known_check or not (checks_before_merge and job.definition.is_after_merge):
+            files = {name_of(command.text): _list_test_files(command, recipe, root) for command in job.commands}
+            for name, _ in _find_unused_steps(job, recipe, root, recipe.directory):
+                names += files.get(name) or [name]
+            names += job.definition.actions
+    return list(dict.fromkeys([*names, *unread.names]))
+
+
+def _list_test_files(command: Command, recipe: Recipe, root: Folder) -> list[str]:
+    """Return the files of a command that only runs those, so that a test report can show whether they have run."""
+    words = arguments.words_of(without_calls(command.purpose.text)) - arguments.RUNNER_NAMES
+    paths = sorted(normpath(join(command.directory, word)) for word in words)
+    return paths if all(is_test(path, recipe) and root.text(path) for path in paths) else []
+
+
+def _find_unused_steps(job: ResolvedJob, recipe: Recipe, root: Folder, directory: str) -> Iterator[tuple[str, str]]:
+    """Yield the name of each step that may check something and that the recipe lacks, with an excuse or ""."""
+    for command in job.commands:
+        is_check = command.purpose.role != "deploy" and not (provisions(command) or is_housekeeping(command))
+        if not is_check or is_elsewhere(command, directory):
+            continue
+        has_tests = bool(unit_test_calls(command))
+        if is_used(command, recipe, root) and not (has_tests and runs_in_container(command)):
+            continue
+        if _has_its_tests(recipe, command, root):
+            for linter in find_unused_linters(command, recipe, root):
+                yield linter, "the script that runs the tests also names it"
+        else:
+            yield name_of(command.text), _find_reason(command, job)
+    for step in job.definition.foreign_steps:
+        if not is_elsewhere(step, directory):
+            yield name_of(step.script), _excuse_foreign_step(step, job)
+
+
+def _has_its_tests(recipe: Recipe, command: Command, root: Folder) -> bool:
+    """Return whether a check calls a step's test runners in other words, or for all of its shards or paths at once."""
+    calls = "\n".join(unit_test_calls(command))
+    if not calls or runs_in_container(command):
+        return False
+    wanted = arguments.words_of(calls)
+    unsharded = arguments.words_of(_SHARD.sub("", calls))
+    whole = {word for word in unsharded if not root.exists(join(command.directory, word))}
+    for check in recipe.checks:
+        script = examine(check.command, folder_of(root, check.directory)).text
+        words = arguments.words_of("\n".join(arguments.runner_calls(script)))
+        if is_within(command.directory, check.directory) and words in (wanted, unsharded, whole):
+            return True
+    return False
 
 
 def name_of(command: str) -> str:
@@ -163,7 +215,7 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
         return "CI lets it fail"
     if role == "browser":
         return "it runs end-to-end tests"
-    if role == "deploy" or job.definition.deploys or (deploys(job) and not _may_check(command)):
+    if job.definition.deploys or (deploys(job) and not _may_check(command)):
         return "its job deploys or publishes"
     if is_threshold(command):
         return "a coverage threshold"
@@ -171,6 +223,6 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
         return "it only warns, or checks packages or documentation"
     if role == "build":
         return "it only builds"
-    if is_housekeeping(command):
-        return "it only prepares CI's machine"
+    if unit_test_calls(command):
+        return "the checks start the tests in another way"
     return ""

@@ -33,7 +33,6 @@ MAX_SKIPPED_SHARE = 0.5
 _END_TO_END_PATH = re.compile(r"(^|[/._-])(e2e|cypress|playwright|selenium)[/._-]")
 _DRIVES_BROWSER = re.compile(r"\b(import|from|require)\b[ ('\"@]+(playwright|selenium|puppeteer|splinter|webdriverio)")
 _NOT_OWN = re.compile(r"(^|/)(examples?|samples?|_*fixtures_*|testdata|_?vendor\w*|third.party|node_modules)/")
-_RUNNER_NAMES = {"pytest", "unittest", "discover", "manage.py", "test", "--test", "jest", "vitest", "mocha"}
 
 
 class _Selection(NamedTuple):
@@ -66,7 +65,7 @@ class SuiteAccountant:
         self._recipe = recipe
         self._tallies = tallies
         ci_script = "\n".join(command.purpose.text for job in survey.jobs for command in job.commands)
-        self._project_words = arguments.words_of(f"{ci_script}\n{survey.task_definitions}") | _RUNNER_NAMES
+        self._project_words = arguments.words_of(f"{ci_script}\n{survey.task_definitions}") | arguments.RUNNER_NAMES
         self._hooks = arguments.hooks_of(recipe.entries) - arguments.hooks_in(ci_script)
         self._steps = [self._of_step(command) for command in ci_steps.find_test_steps(survey.jobs)]
         self._opaque_steps = [
@@ -201,7 +200,11 @@ class SuiteAccountant:
         words = arguments.words_of(check.command) | arguments.variables_of(purpose.text, check.environment)
         all_words = words | arguments.words_of(purpose.text)
         return _Selection(
-            check.name, check.directory, reported or purpose.languages, (words - _RUNNER_NAMES) | self._hooks, all_words
+            check.name,
+            check.directory,
+            reported or purpose.languages,
+            (words - arguments.RUNNER_NAMES) | self._hooks,
+            all_words,
         )
 
     def _of_step(self, command: Command) -> _Selection:

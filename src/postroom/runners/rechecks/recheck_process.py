@@ -80,7 +80,7 @@ class Recheck(RecheckJob):
         """Return a verifier with the recipe of the runner's base, as a run has."""
         config = self.config
         base = remotes.current_commit(git, config.base, online=config.fetch and not self.request.pages, warnings=[])
-        recipe = with_omissions(read_recipe(git, base, config.commands))
+        recipe = with_omissions(git, read_recipe(git, base, config.commands))
         quarantine = None
         if self.request.has_foreign_code:
             if not config.is_isolated:

@@ -106,7 +106,7 @@ class Preparation:
         try:
             with self._journal.timeline.step("preparing the workspace"):
                 prepared = self._check_out(replaced)
-            recipe = with_omissions(read_recipe(self._git, prepared.base, self._job.config.commands))
+            recipe = with_omissions(self._git, read_recipe(self._git, prepared.base, self._job.config.commands))
             self._journal.warn(recipe.warnings)
             recipe.require_directories(self._git, prepared.base)
         except BrokenProject as error:

@@ -39,7 +39,9 @@ def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *,
         sources=read_changed_sources(verifier, change, changes),
         renames=read_diff(verifier.git, base, change.commit) if has_red_linter else [],
         stored_on_base=list(verifier.stored(base).results) if compare else [],
-        notes=[*_about_recipe(verifier), *about_submodules(changes)] if compare else _about_recipe(verifier),
+        notes=[*_about_recipe(verifier, head), *about_submodules(changes)]
+        if compare
+        else _about_recipe(verifier, head),
     )
 
 
@@ -100,7 +102,7 @@ def _commit_for(run: Run, facts: Facts) -> str:
     return changes.head
 
 
-def _about_recipe(verifier: Verifier) -> list[Finding]:
+def _about_recipe(verifier: Verifier, head: Verification) -> list[Finding]:
     recipe = verifier.recipe
     config = verifier.shell.isolation.config
     findings = []
@@ -109,6 +111,7 @@ def _about_recipe(verifier: Verifier) -> list[Finding]:
         findings.append(Finding.about("recipe_outdated", change.paths, output="\n".join(change.problems)))
     elif change:
         findings.append(Finding.about("recipe_unproved", change.paths))
-    if names := recipe.list_omissions(verifier.git, recipe) if recipe.list_omissions else []:
+    reported = {case.file for result in head.results.values() if result.report for case in result.report.cases}
+    if names := [name for name in recipe.omissions if name not in reported]:
         findings.append(Finding.about("ci_checks_not_run", names=names))
     return findings
