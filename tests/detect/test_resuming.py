@@ -72,14 +72,15 @@ def test_the_agents_recipe_survives_an_interrupt_of_its_proof(trial):
 
 
 @pytest.mark.parametrize("is_on_base", [True, False])
-def test_the_guess_that_verify_has_chosen_on_the_base_comes_first(trial, config, is_on_base):
+def test_the_recipe_that_the_agent_of_verify_has_found_on_the_base_comes_first(trial, config, is_on_base):
     trial.commit(PYTHON | {"Makefile": "test:\n\tpython3 -m unittest\n"})
     trial.commit({"notes": ""})
     commit = Git(trial.repository).resolve("HEAD")
     if not is_on_base:
         git(trial.repository, "reset", "--hard", "HEAD~")
     recipe = with_findings(Recipe([]), setup="python3 -m venv .venv", check=".venv/bin/python -m unittest")
-    outcome = TrialOutcome(verdict="unproved", recipe=recipe)
+    outcome = TrialOutcome(verdict="unproved", recipe=recipe, is_from_agent=True)
+    trial.allows_ci = True
     recipes_folder(config).mkdir(parents=True)
     (recipes_folder(config) / "key.json").write_text(json.dumps([commit, outcome.as_json()]))
     assert trial.run(resumes=True).recipe.summary == (recipe.summary if is_on_base else "make test")

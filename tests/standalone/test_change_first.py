@@ -43,13 +43,17 @@ def test_the_result_on_the_change_is_shown_before_any_test_runs_on_the_base(chec
     assert " s  check on some tests of the base" in result.stderr.partition("Where the time went:")[2]
 
 
-def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_change, put_on_path):
+def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_change, put_on_path, verify, tmp_path):
     put_on_path("flake8", "echo no plugin; exit 2")
     result = check_change(BASE | workflow("python -m unittest", "flake8"), FIX)
     assert result.returncode == 0
     assert "In CI, but not run here: flake8" in result.stdout
     assert list_checks(result).count("check tests") == 1
     assert "check tests on the base" not in list_checks(result)
+
+    again = verify(folder=tmp_path / "project")
+    assert not list_checks(again)
+    assert "flake8" in again.stdout
 
 
 def test_a_linter_whose_preparation_fails_on_the_base_is_named(check_change):
@@ -195,3 +199,10 @@ def test_a_file_that_ci_starts_is_named_only_if_no_check_has_run_it(check_change
     result = check_change(BASE | steps | {"tests/load.py": "import cart\n"}, FIX, "--json")
     [finding] = [finding for finding in json.loads(result.stdout)["findings"] if finding["kind"] == "ci_checks_not_run"]
     assert finding["names"] == ["tests/load.py"]
+
+
+def test_a_missing_version_is_named_only_beside_a_failure(check_change, verify, tmp_path):
+    result = check_change(BASE | {".python-version": "3.99", "requirements.txt": ""}, FIX)
+    assert "3.99" not in result.stderr
+    sh(tmp_path / "project", "commit cart.py broken")
+    assert "3.99" in verify(folder=tmp_path / "project").stderr

@@ -106,6 +106,23 @@ def test_a_detected_recipe_is_remembered_until_ci_changes(shop, verify):
     assert "Looking for the checks" in verify("fix").stderr
 
 
+def test_another_worktree_has_the_recipe_and_only_the_first_call_names_the_disk_space(shop, verify, tmp_path):
+    sh(shop, f"{DETECTABLE}; git worktree add -b other ../other")
+    assert "MB stay in a folder" in verify().stderr
+    result = verify(folder=tmp_path / "other")
+    assert result.returncode == 0
+    assert "Looking for the checks" not in result.stderr
+    assert "MB stay" not in result.stderr
+
+
+def test_given_commands_are_not_looked_for_and_a_failure_shows_its_cause_at_once(verify):
+    result = verify("--setup=true", "--check=grep 1 price || { echo error: price is $(cat price); exit 3; }")
+    assert "Looking for the checks" not in result.stderr
+    early = result.stderr.partition("on the base")[0]
+    assert "error: price is 2" in early
+    assert "output.log" in early
+
+
 def test_a_recipe_that_release_0_6_has_remembered_is_used(shop, verify, tmp_path):
     sh(shop, DETECTABLE)
     verify()

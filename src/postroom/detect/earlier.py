@@ -1,27 +1,14 @@
 """Start from the recipes of an interrupted `init`, and of `postroom verify`. Each still needs its proof."""
 
-import json
 from contextlib import suppress
 from dataclasses import replace
 
 from postroom.detect.agent.tool import RecipeTool
-from postroom.detect.journal import recipes_folder
+from postroom.detect.memory import RecipeMemory
 from postroom.detect.model import TrialOutcome
 from postroom.detect.proof.prover import Prover
-from postroom.detect.proposals import Options
 from postroom.detect.steps import TrialSteps
 from postroom.verify.project_file import render
-from postroom.verify.recipe import Origin, essence_of
-
-
-def prefer_learned(steps: TrialSteps, options: Options) -> None:
-    """Put first the proposal that `postroom verify` has settled on."""
-    learned = _read_learned(steps)
-    checks = [essence_of(check) for check in learned.recipe.checks] if learned else []
-    ordered = sorted(options.tests, key=lambda proposal: essence_of(proposal.check) not in checks)
-    if ordered[:1] != options.tests[:1]:
-        steps.notes.append(f"`{ordered[0].check.command}` was tried first, since `postroom verify` had chosen it.")
-    options.tests = ordered
 
 
 def prove_agent_recipes(prover: Prover) -> TrialOutcome | None:
@@ -32,7 +19,7 @@ def prove_agent_recipes(prover: Prover) -> TrialOutcome | None:
     recipes = steps.journal.agent_recipes
     caveats = steps.journal.caveats
     learned = _read_learned(steps)
-    if not recipes and learned and learned.is_from_agent and steps.request.search == "files":
+    if not recipes and learned and steps.request.search == "files":
         recipes = [render(learned.settings)]
         caveats = learned.caveats
     outcomes = []
@@ -46,15 +33,11 @@ def prove_agent_recipes(prover: Prover) -> TrialOutcome | None:
 
 
 def _read_learned(steps: TrialSteps) -> TrialOutcome | None:
-    """Return what `postroom verify` has last found in the base's history. Its own base may have been any branch."""
+    """Return what the agent of `postroom verify` has last found in the base's history, and not on another branch."""
     if not steps.request.resumes:
         return None
-    files = recipes_folder(steps.request.config).glob("*.json")
-    for file in sorted(files, key=lambda file: -file.stat().st_mtime):
-        with suppress(OSError, ValueError, TypeError, KeyError):  # of another release
-            commit, values = json.loads(file.read_text())
-            outcome = TrialOutcome.from_json(values)
-            is_found = any(outcome.recipe.origins.get(name) == Origin.TRIAL for name in ("check", "checks"))
-            if is_found and outcome.has_passed and steps.git.contains(steps.commit, commit):
+    for commit, outcome in RecipeMemory(steps.request.config, steps.recipe).list_all():
+        with suppress(OSError):  # the commit may be gone
+            if outcome.is_from_agent and steps.git.contains(steps.commit, commit):
                 return outcome
     return None

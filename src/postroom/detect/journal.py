@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Self, TypedDict
 
 from postroom.core.files import write_atomically
+from postroom.git.repository import Repository
 from postroom.sandbox.config import SandboxConfig
 from postroom.verify.results import digest
 
@@ -79,5 +80,5 @@ class Journal:
 
 
 def recipes_folder(config: SandboxConfig) -> Path:
-    """Return where `init` and `postroom verify` keep what they have found out about a repository."""
-    return Path(config.data, "recipes", digest(config.repository)[:8])
+    """Return where `init` and `postroom verify` keep what they have found out about a clone and its worktrees."""
+    return Path(config.data, "recipes", digest(str(Repository(config.repository).main_folder))[:8])

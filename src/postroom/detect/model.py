@@ -43,6 +43,8 @@ class TrialRequest:
     fetch: bool = False
     commands: dict[str, Any] = field(default_factory=dict)
     """The settings for setup and checks that the user has written. `.postroom.toml` supplies the others."""
+    recipe: Recipe | None = None
+    """Replaces `commands` and that file, if the caller has resolved them for `base`."""
     search: Search
     """Whether the project's `files` may supply the commands that are still open, or a `preview` for proved checks."""
     learns_hosts: bool
@@ -145,6 +147,8 @@ class TrialOutcome:
     """Sentences that the user should read, such as what was not understood in a workflow."""
     is_check_fixed: bool = False
     """Whether the check is in `.postroom.toml`, or is a list that the user has written."""
+    dropped: dict[str, str] = field(default_factory=dict)
+    """For each further check that does not work, the commit of the base on which that was seen."""
     reached: list[str] = field(default_factory=list)
     refused: list[str] = field(default_factory=list)
 

@@ -19,7 +19,7 @@ from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.proposals import CheckProposer, Options, Proposal
 from postroom.detect.steps import TrialSteps
 from postroom.detect.survey import Survey
-from postroom.verify.recipe import Recipe, essence_of
+from postroom.verify.recipe import Origin, Recipe, essence_of
 from postroom.verify.recipe_sources import with_findings
 
 MAX_PARTS = 12
@@ -31,7 +31,7 @@ def search(steps: TrialSteps, *, failed: TrialOutcome | None = None) -> TrialOut
     project = steps.project
     trial = _Trial(steps, known=failed if request.depth == "tests" else None)
     fixed = [name for name in Commands._fields if project.checks or getattr(project, name) is not None]
-    from_project = [name for name in fixed if name not in request.commands]
+    from_project = [name for name in fixed if steps.recipe.origins.get(name, Origin.FILE) == Origin.FILE]
     if request.search == "preview":
         assert failed
         outcome = trial.resume_or(lambda: replace(failed, recipe=steps.recipe, notes=[], is_preview_open=False))
@@ -165,16 +165,14 @@ class _Trial:
         for options in all_options:
             tests = self._project.tests or []
             options.tests = [Proposal(replace(check, tests=tests), origin) for check, origin in options.tests]
-            earlier.prefer_learned(steps, options)
         choices = [Choice(options, has_agent=bool(steps.request.budget)) for options in all_options]
         for choice in choices:
             self._skip_known_failure(choice)
         guess = Guess(self._prover, proposer, choices, own_hook=own_hook)
         checks = guess.find_checks()
         if checks and steps.request.depth != "proof":
-            steps.notes += missing
             steps.notes += [note for choice in choices if not choice.is_open for note in choice.notes]
-            return conclude_untried(self._prover, with_checks(self._project, checks), choices)
+            return replace(conclude_untried(self._prover, with_checks(self._project, checks), choices), missing=missing)
 
         if checks:
             left_out = (self._project.left_out or {}) | guess.left_out

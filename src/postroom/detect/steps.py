@@ -110,10 +110,7 @@ class TrialSteps:
         warnings: list[str] = []
         self.commit = remotes.current_commit(self.git, request.base, online=request.fetch, warnings=warnings)
         partial.complete(self.git, base=self.commit, tips=[])
-        in_file = Project.read(self.git, self.commit)
-        if not request.reads_file:
-            in_file = Project(directory=in_file.directory, tests=in_file.tests, ci=in_file.ci, preview=in_file.preview)
-        self.recipe = resolve_recipe(in_file, request.commands)
+        self.recipe = request.recipe or self._read_recipe()
         """What the user has written, in the runner or in `.postroom.toml`."""
         self.project = self.recipe.written
         for warning in (*warnings, *self.recipe.warnings):
@@ -150,6 +147,12 @@ class TrialSteps:
             log=progress,
             interruption=lambda: interruption() or self._cancellation(),
         )
+
+    def _read_recipe(self) -> Recipe:
+        in_file = Project.read(self.git, self.commit)
+        if not self.request.reads_file:
+            in_file = Project(directory=in_file.directory, tests=in_file.tests, ci=in_file.ci, preview=in_file.preview)
+        return resolve_recipe(in_file, self.request.commands)
 
     @property
     def shell(self) -> Shell:

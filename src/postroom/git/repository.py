@@ -243,6 +243,11 @@ class Repository(Git):
             return usual.resolve()
         return Path(self("rev-parse", "--path-format=absolute", "--git-common-dir"))
 
+    @property
+    def main_folder(self) -> Path:
+        """The folder of the clone, which is the same for all its worktrees."""
+        return self.git_dir.parent if self.git_dir.name == ".git" else self.git_dir
+
     @cached_property
     def config(self) -> dict[str, str]:
         """The user's settings. Git lists our own overrides last."""

@@ -1,5 +1,6 @@
 """Check a change with one recipe, and tell a fault of the change from a fault of that recipe."""
 
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from postroom.detect.model import PartResult, TrialOutcome
@@ -9,9 +10,12 @@ from postroom.onboarding.dialog import Dialog
 from postroom.standalone import blindness
 from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import CheckedChange
+from postroom.verify.check_workspace import CheckWorkspace
+from postroom.verify.evidence.declarations import is_source
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import CheckResult
+from postroom.verify.recipe import is_test
 from postroom.verify.report import ChangeReport
 from postroom.verify.testing.commands import without_report
 
@@ -30,8 +34,22 @@ class Attempt:
 
 def show_results(checked: CheckedChange, dialog: Dialog) -> None:
     """Say what the checks have found, before anything is compared with the base."""
-    rows = [("", _describe(name, result)) for name, result in checked.verification.results.items()]
+    rows = []
+    for name, result in checked.verification.results.items():
+        rows.append(("", _describe(name, result)))
+        if not result.has_passed:
+            rows.append(("", f"  {checked.verifier.sanitize(find_error(result.command.tail))}"))
     dialog.show(f"The checks on the change, not yet compared with {checked.change.base.name}:", rows)
+
+
+def has_edited_tests(checked: CheckedChange) -> bool:
+    """Return whether a setup or a check was seen to write a tracked file with the tests' code."""
+    workspace = checked.verifier.workspace
+    assert isinstance(workspace, CheckWorkspace)
+    paths = list(checked.verification.edits)
+    with suppress(OSError):  # a stored result needs no checkout
+        paths += workspace.list_modified()
+    return any(is_source(path) and is_test(path, checked.verifier.recipe) for path in paths)
 
 
 def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, dialog: Dialog) -> Attempt:

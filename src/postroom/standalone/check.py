@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -11,7 +11,7 @@ from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
 from postroom.detect.omissions import with_omissions
 from postroom.errors import Invalid
-from postroom.git.files import Busy, locked
+from postroom.git.files import Busy, locked, size
 from postroom.git.limits import some_of
 from postroom.git.repository import Repository
 from postroom.onboarding import registries
@@ -19,15 +19,14 @@ from postroom.onboarding.dialog import Dialog, one_line
 from postroom.sandbox import bubblewrap, quarantine
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.progress import Progress
-from postroom.standalone.attempt import Attempt, assess, show_results
+from postroom.standalone.attempt import Attempt, assess, has_edited_tests, show_results
 from postroom.standalone.configuration import Configuration
-from postroom.standalone.memory import Remembered
 from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
 from postroom.standalone.recipes import RecipeChooser
 from postroom.standalone.revisions import find_revisions
 from postroom.standalone.timing import StepTimer
 from postroom.standalone.transcript import Transcript
-from postroom.verify.api import open_change
+from postroom.verify.api import lock_workspace, open_change
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
@@ -89,8 +88,8 @@ class BranchCheck:
             review = BranchReview(self.options, self.configuration, self._config, self.dialog)
             review.announce()
 
-        with self._take_turn() as folder:
-            attempt = self._check_with_logins(revisions, folder)
+        with self._take_turn():
+            attempt = self._check(revisions)
             report = attempt.report
             if not review:
                 return report
@@ -105,34 +104,23 @@ class BranchCheck:
         except Invalid as error:
             raise CannotCheck(str(error), hint=error.hint) from None
 
-    def _check_with_logins(self, revisions: Revisions, folder: Path) -> Attempt:
-        """Check the change, and again whenever the user grants a login that a command has lacked."""
+    def _check(self, revisions: Revisions) -> Attempt:
+        """Check the change, and again after each new host, better recipe or granted login."""
+        chooser = None
         while True:
-            if self._config.sandbox and self._config.registry_logins:
-                self.dialog.say(f"Downloads from {', '.join(self._config.registry_logins)} get your login.")
             try:
-                attempt = self._check(revisions, folder)
+                chooser = chooser or self._choose(revisions)
+                attempt = self._attempt(revisions, chooser)
+                if not attempt:
+                    continue
+                if not (attempt.checked.verification.failures and self._ask_for_logins()):
+                    return attempt
             except CannotCheck as error:
                 self._show_transcript()
                 if not self._ask_for_logins():
                     error.hint = self.login_hint or error.hint
                     raise
-            else:
-                if not attempt.checked.verification.failures:
-                    return attempt
-                self._show_transcript()
-                if not self._ask_for_logins():
-                    return attempt
-
-    def _check(self, revisions: Revisions, folder: Path) -> Attempt:
-        chooser = self._chooser(revisions, folder)
-        chosen = chooser.choose(redetect=self.options.redetect)
-        attempt = self._attempt(revisions, chooser, chosen)
-        if (attempt.problems or attempt.blindness) and (better := chooser.find_better(chosen, attempt.problems)):
-            attempt = self._attempt(revisions, chooser, better)
-        if attempt.blindness:
-            raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
-        return attempt
+            chooser = None  # with the login, another guess may install
 
     def _show_transcript(self) -> None:
         if self._transcript.has_output:
@@ -151,13 +139,15 @@ class BranchCheck:
         self._transcript.login_advice.clear()
         return True
 
-    def _chooser(self, revisions: Revisions, folder: Path) -> RecipeChooser:
+    def _choose(self, revisions: Revisions) -> RecipeChooser:
+        if self._config.sandbox and self._config.registry_logins:
+            self.dialog.say(f"Downloads from {', '.join(self._config.registry_logins)} get your login.")
         flags = {"setup": self.options.setup, "check": self.options.check}
         given = {name: command for name, command in flags.items() if command is not None}
         base = revisions.base.commit
         recipe = resolve_recipe(Project.read(self.git, base), self.configuration.commands, flags=given, base=base)
         knows_hosts = self.configuration.sandbox.sandbox
-        return RecipeChooser(
+        chooser = RecipeChooser(
             git=self.git,
             base=revisions.base,
             recipe=recipe,
@@ -166,48 +156,64 @@ class BranchCheck:
             configuration=self.configuration,
             config=self._config,
             environment=self._environment,
-            folder=folder,
+            redetect=self.options.redetect,
             dialog=self.dialog,
             progress=self.timer.progress,
             transcript=self._transcript,
             approve=self._approve,
         )
+        chooser.choose()
+        return chooser
 
-    def _attempt(self, revisions: Revisions, chooser: RecipeChooser, chosen: Remembered) -> Attempt:
-        """Check the change, and once more if the base turns out to need a host that it was refused."""
-        with self._open_change(revisions, chosen.outcome) as checked:
-            hosts: set[str] = set()
-            if chooser.learns_hosts and checked.verification.failures:
-                from postroom.standalone.failures import learn_hosts  # slow to load
+    def _attempt(self, revisions: Revisions, chooser: RecipeChooser) -> Attempt | None:
+        """Check the change once. Return None if the base has then led to other hosts or another recipe."""
+        outcome = chooser.outcome
+        attempt = None
+        checking = self._open_change(revisions, outcome)
+        with self.dialog.waiting("preparing the workspace"), checking as checked:
+            if not (chooser.may_find_better and has_edited_tests(checked)):
+                show_results(checked, self.dialog)
+                if checked.verification.failures:
+                    self._show_transcript()
+                    for missing in outcome.missing:
+                        self.dialog.warn(missing)
+                if chooser.add_hosts(checked):
+                    return None
+                attempt = assess(checked, outcome, is_guessed=chooser.searches or chooser.completes, dialog=self.dialog)
+        if not attempt:
+            chooser.reject_if_tampering()
+            return None
+        chooser.keep_only(attempt.checked.verifier.recipe.checks)
+        if (
+            (attempt.problems or attempt.blindness)
+            and chooser.may_find_better
+            and chooser.find_better(attempt.problems)
+        ):
+            return None
+        if attempt.blindness:
+            raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
+        return attempt
 
-                hosts = learn_hosts(checked)
-            if not hosts:
-                return assess(checked, chosen.outcome, is_guessed=chooser.searches, dialog=self.dialog)
-        with self._open_change(revisions, chooser.add_hosts(chosen, hosts).outcome) as checked:
-            return assess(checked, chosen.outcome, is_guessed=chooser.searches, dialog=self.dialog)
-
-    @contextmanager
-    def _open_change(self, revisions: Revisions, outcome: TrialOutcome) -> Iterator[CheckedChange]:
+    def _open_change(self, revisions: Revisions, outcome: TrialOutcome) -> AbstractContextManager[CheckedChange]:
         config = replace(self._config, allow_hosts=[*self._config.allow_hosts, *outcome.reached])
         if config.wrapper:
             place = f"in {config.wrapper[0]}"
         else:
             place = "in the sandbox" if config.sandbox else "without a sandbox"
+        for tool, version in outcome.recipe.needs.tools.items():
+            place += f", with {tool} {version}".removesuffix(" *")
         self.dialog.say(f"Checking {revisions.name} against {revisions.base.name}, {place}:")
         self._approve(_list_commands(outcome.recipe))
-        checking = open_change(
+        return open_change(
             config,
             base=revisions.base,
             head=revisions.head,
-            recipe=with_omissions(self.git, replace(outcome.recipe, base=revisions.base.commit)),
+            recipe=with_omissions(self.git, outcome.recipe),
             environment=self._environment,
             log=Progress(self.timer.progress, self._transcript),
             merge=True,
             quarantine=revisions.subject,
         )
-        with self.dialog.waiting("preparing the workspace"), checking as checked:
-            show_results(checked, self.dialog)
-            yield checked
 
     def _approve(self, commands: str) -> None:
         if not self._obstacle:
@@ -218,8 +224,8 @@ class BranchCheck:
             raise CannotCheck("the change was not checked", hint=self._obstacle)
 
     @contextmanager
-    def _take_turn(self) -> Iterator[Path]:
-        """Wait for other calls in this clone, and yield its folder. Those share a workspace, and perhaps ports."""
+    def _take_turn(self) -> Iterator[None]:
+        """Wait for other calls in this clone and its worktrees. Those share a workspace, and perhaps ports."""
         data = Path(self._config.data)
         folder = recipes_folder(self._config)
         data.mkdir(0o700, parents=True, exist_ok=True)
@@ -230,7 +236,17 @@ class BranchCheck:
             except Busy:
                 self.dialog.say("Waiting for another `postroom verify` in this clone.")
                 stack.enter_context(locked(folder, timeout_s=MAX_WAIT_S))
-            yield folder
+            is_first_call = not self._transcript.file.exists()
+            yield
+            if is_first_call:
+                self._show_disk_use()
+
+    def _show_disk_use(self) -> None:
+        with lock_workspace(self._config, is_quarantined=True) as folder:
+            self.dialog.say(
+                f"To speed up later calls, {size(folder) / 1e6:,.0f} MB stay in a folder that you may delete:"
+            )
+            self.dialog.quote(str(folder.parent))
 
     @cached_property
     def _obstacle(self) -> str | None:

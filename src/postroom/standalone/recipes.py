@@ -1,10 +1,13 @@
 """Choose the recipe, and learn the hosts that it needs. Both come from the base alone, and are remembered."""
 
-from collections.abc import Callable, Collection
-from dataclasses import dataclass, replace
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
 from functools import cached_property
-from pathlib import Path
+from typing import Any
 
+from postroom.core.checks import Check
+from postroom.detect import hook
+from postroom.detect.memory import RecipeMemory, Remembered
 from postroom.detect.model import Budget, Depth, PartResult, TrialOutcome, TrialRequest
 from postroom.detect.remedies import describe_missing
 from postroom.git.files import move_to_trash
@@ -12,16 +15,16 @@ from postroom.git.repository import Repository
 from postroom.onboarding.dialog import Dialog
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.standalone.configuration import Configuration
-from postroom.standalone.memory import RecipeMemory, Remembered
 from postroom.standalone.model import CannotCheck
 from postroom.standalone.transcript import Transcript
 from postroom.verify.api import lock_workspace
 from postroom.verify.causes import end_with_cause
+from postroom.verify.change_check import CheckedChange
 from postroom.verify.ci_record import CiProofs, read_ids
 from postroom.verify.evidence.model import Base
 from postroom.verify.project import FILE
 from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import overrides_of
+from postroom.verify.recipe_sources import overrides_of, with_findings
 from postroom.verify.results import digest
 
 SHOWN_LINES = 15
@@ -39,59 +42,98 @@ class RecipeChooser:
     """Whether a setup may be added to a written check."""
     learns_hosts: bool
     configuration: Configuration
+    redetect: bool
     config: SandboxConfig
     environment: Environment
-    folder: Path
-    """Where outcomes are remembered."""
     dialog: Dialog
     progress: Callable[[str, str], None]
     transcript: Transcript
     approve: Callable[[str], None]
     """Gets what is about to run, and raises CannotCheck if the user does not allow that."""
+    _chosen: Remembered = field(init=False)
+    _has_searched: bool = False
+    _has_added_hosts: bool = False
 
     @property
     def searches(self) -> bool:
-        return self.completes or not self.recipe.checks
+        return not self.recipe.checks or (self.completes and self.recipe.written.setup is None)
 
-    def choose(self, *, redetect: bool) -> Remembered:
-        """Return the recipe to start with. Only its setup runs on the base, unless the user asks to `redetect`."""
-        recipe = replace(self.recipe, ci=True)
-        for typo in recipe.typos:
-            self.dialog.warn(typo)
+    @property
+    def outcome(self) -> TrialOutcome:
+        """What to check the change with, after `choose`. A dropped check keeps its setup, as stored results had it."""
+        outcome = self._chosen.outcome
+        recipe = replace(outcome.recipe, base=self.base.commit)
+        for check in recipe.checks:
+            is_hook = self.searches and check.name == hook.NAME  # release 0.7 has added it
+            if is_hook or outcome.dropped.get(_identify(check)) == self.base.commit:
+                recipe = recipe.with_check(replace(check, command=""))
+        return replace(outcome, recipe=recipe)
+
+    def choose(self) -> None:
+        """Find the recipe to start with. Only its setup runs on the base, unless the user asks to `redetect`."""
+        recipe = with_findings(self.recipe, ci=True)
+        for warning in self.recipe.warnings:
+            self.dialog.warn(warning)
         change = CiProofs(self.config.data, self.config.repository, self.config.name).find_change(recipe)
-        is_behind_ci = change is not None and (change.needs_proof or redetect)
+        is_behind_ci = change is not None and (change.needs_proof or self.redetect)
+        self._chosen = Remembered(self.base.commit, TrialOutcome(verdict="unproved", recipe=recipe, is_untried=True))
         if not (self.searches or self.learns_hosts or is_behind_ci):
-            return Remembered(self.base.commit, TrialOutcome(verdict="unproved", recipe=recipe, is_untried=True))
-        if redetect:
+            return
+        if self.redetect:
             self._memory.forget_all()
         remembered = None if is_behind_ci else self._memory.recall(self.base.commit)
-        chosen = remembered or self._run_trial("proof" if redetect else "setup")
+        self._chosen = remembered or self._run_trial("proof" if self.redetect else "setup")
         if self.searches:
-            self._require_check(chosen.outcome)
-        if chosen.outcome.reason:
-            self.dialog.warn(chosen.outcome.reason)
-        return chosen
+            self._require_check(self.outcome)
+        if self.outcome.reason:
+            self.dialog.warn(self.outcome.reason)
 
-    def find_better(self, failed: Remembered, problems: list[PartResult]) -> Remembered | None:
-        """Try the other guesses on the base, unless that was done there. Return None if none works."""
-        was_searched = failed.commit == self.base.commit and not failed.outcome.is_untried
-        may_want_agent = self.dialog.may_ask and not failed.outcome.has_passed
-        is_fixed = self.completes and self.recipe.written.setup is not None
-        if is_fixed or not self.searches or (was_searched and not may_want_agent):
-            return None
-        better = self._run_trial("tests", replace(failed.outcome, results=problems))
-        if not better.outcome.has_passed or better.outcome.recipe.entries == failed.outcome.recipe.entries:
-            return None
+    @property
+    def may_find_better(self) -> bool:
+        """Whether other guesses are still to be tried on this base, or the agent is to be offered."""
+        was_searched = self._chosen.commit == self.base.commit and not self.outcome.is_untried
+        may_want_agent = self.dialog.may_ask and not self.outcome.has_passed
+        return self.searches and not self._has_searched and (may_want_agent or not was_searched)
+
+    def find_better(self, problems: list[PartResult]) -> bool:
+        """Try the guesses on the base, apart from those with known `problems`. Return whether another one works."""
+        self._has_searched = True
+        failed = self._chosen.outcome
+        better = self._run_trial("tests", replace(failed, results=problems))
+        if not better.outcome.has_passed or better.outcome.recipe.entries == failed.recipe.entries:
+            return False
         if better.outcome.reason:
             self.dialog.warn(better.outcome.reason)
-        return better
+        self._chosen = better
+        self._has_added_hosts = False
+        return True
 
-    def add_hosts(self, chosen: Remembered, hosts: Collection[str]) -> Remembered:
-        """Remember more hosts that the base has reached."""
-        self.dialog.say(f"Setup and tests may also connect to {', '.join(sorted(hosts))}.")
-        chosen = chosen._replace(outcome=replace(chosen.outcome, reached=sorted({*chosen.outcome.reached, *hosts})))
-        self._memory.store(chosen)
-        return chosen
+    def reject_if_tampering(self) -> None:
+        """Let the base show whether the guess edits tests, and take another one if so, or raise CannotCheck."""
+        self._has_searched = True
+        self._chosen = self._run_trial("tests")
+        self._require_check(self.outcome)
+
+    def add_hosts(self, checked: CheckedChange) -> bool:
+        """Return whether the base needs a host that the change was refused. That is asked once for each recipe."""
+        if self._has_added_hosts or not (self.learns_hosts and checked.verification.failures):
+            return False
+        from postroom.standalone.failures import learn_hosts  # slow to load
+
+        self._has_added_hosts = True
+        if hosts := learn_hosts(checked):
+            self.dialog.say(f"Setup and tests may also connect to {', '.join(sorted(hosts))}.")
+            self._update(reached=sorted(hosts.union(self.outcome.reached)))
+        return bool(hosts)
+
+    def keep_only(self, checks: list[Check]) -> None:
+        """Remember that the other checks do not work on this base."""
+        if dropped := [_identify(check) for check in self.outcome.recipe.checks if check not in checks]:
+            self._update(dropped=self.outcome.dropped | dict.fromkeys(dropped, self.base.commit))
+
+    def _update(self, **findings: Any) -> None:
+        self._chosen = self._chosen._replace(outcome=replace(self._chosen.outcome, **findings))
+        self._memory.store(self._chosen)
 
     def _run_trial(self, depth: Depth, failed: TrialOutcome | None = None) -> Remembered:
         self.approve(f"the usual commands that install and test a project, on {self.base.name}")
@@ -103,15 +145,15 @@ class RecipeChooser:
         request = TrialRequest(
             config=self.config,
             base=self.base.commit,
-            commands=overrides_of(self.recipe) | {"ci": True},
+            recipe=with_findings(self.recipe, ci=True),
             search="files" if self.searches else "none",
             learns_hosts=self.learns_hosts,
-            proposes_extras=self.searches,
             is_quarantined=True,
             tries_preview=False,
             depth=depth,
         )
-        hosts = self._memory.list_hosts() if self.learns_hosts else set()
+        earlier = self._memory.list_all() if self.learns_hosts else []
+        hosts = {host for _, outcome in earlier for host in outcome.reached}  # a cached download hides its host
         outcome = self._detect(request, failed, needs_empty_caches=self.learns_hosts and not hosts)
         if outcome.verdict == "impossible":
             raise CannotCheck(outcome.reason)
@@ -120,7 +162,7 @@ class RecipeChooser:
         for result in outcome.results:
             if result.step and (advice := describe_missing(result, packages=[])):
                 self.dialog.say(advice)
-        outcome = replace(outcome, reached=sorted(hosts.union(outcome.reached)))
+        outcome = replace(outcome, reached=sorted(hosts.union(outcome.reached)), dropped=self.outcome.dropped)
         if outcome.reached:
             self.dialog.say(f"Setup and tests may connect to {', '.join(outcome.reached)}.")
         if outcome.verdict == "blind":  # the change's own evidence has to show what its tests run
@@ -166,7 +208,7 @@ class RecipeChooser:
         for result in outcome.results:
             if result.output:
                 self.dialog.quote(end_with_cause(result.output, SHOWN_LINES))
-        for advice in self.transcript.login_advice:
+        for advice in (*outcome.missing, *self.transcript.login_advice):
             self.dialog.say(advice)
         hint = f"postroom verify --setup COMMAND --check COMMAND  # or commit a {FILE} to the base"
         raise CannotCheck(f"on {self.base.name}, {outcome.reason}", hint=hint)
@@ -190,4 +232,9 @@ class RecipeChooser:
             self.config.sandbox,
             self.config.wrapper,
         )
-        return RecipeMemory(self.folder / f"{key}.json", self.recipe)
+        return RecipeMemory(self.config, self.recipe, key)
+
+
+def _identify(check: Check) -> str:
+    """Return a key for a further check that stays the same beside another guess for the tests."""
+    return digest(check.directory, check.prepare, check.command)

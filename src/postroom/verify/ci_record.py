@@ -8,7 +8,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from postroom.core.files import write_atomically
-from postroom.git.repository import Git
+from postroom.git.repository import Git, Repository
 from postroom.verify.recipe import Recipe
 from postroom.verify.results import KEEP_FAILURE_S, digest
 
@@ -64,7 +64,8 @@ class CiProofs:
 
     def __init__(self, data: str | Path, repository: str | Path, runner: str) -> None:
         self._git = Git(repository)
-        self.file = Path(data, "proofs", f"{runner or digest(str(repository))[:8]}.json")
+        name = runner or digest(str(Repository(repository).main_folder))[:8]
+        self.file = Path(data, "proofs", f"{name}.json")
 
     def find_change(self, recipe: Recipe) -> CiChange | None:
         """Return None if the recipe records no CI, or holds for that of its base."""

@@ -81,6 +81,7 @@ MOVED_MODULES = {
     "verify.testing.recipes": "detect.candidates.task_files",
     "verify.testing.steps": "detect.ci.script_steps",
     "verify.testing.shell": "verify.shell_syntax",
+    "standalone.memory": "detect.memory",
     "detect.process": "onboarding.trial_process",
     "onboarding.audience": "onboarding.notifications",
     "onboarding.boundary": "onboarding.sandboxing",

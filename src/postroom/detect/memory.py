@@ -1,4 +1,4 @@
-"""Remember the recipe and the hosts that were found on a clone's base."""
+"""Remember the recipes and the hosts that were found on a clone's base. Its worktrees share them."""
 
 import json
 import time
@@ -8,11 +8,13 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from postroom.core.files import write_atomically
+from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
+from postroom.sandbox.config import SandboxConfig
 from postroom.verify.project import COMMAND_SETTINGS, Project
 from postroom.verify.recipe import Recipe
 from postroom.verify.recipe_sources import with_findings
-from postroom.verify.results import KEEP_FAILURE_S, KEEP_PASS_S
+from postroom.verify.results import KEEP_FAILURE_S, KEEP_PASS_S, digest
 
 
 class Remembered(NamedTuple):
@@ -23,11 +25,13 @@ class Remembered(NamedTuple):
 
 
 class RecipeMemory:
-    """One file in the clone's folder, which has another for each set of settings. `written` are those settings."""
+    """Has a file for each `key`, which stands for the settings. `written` are those settings."""
 
-    def __init__(self, file: Path, written: Recipe) -> None:
-        self._file = file
+    def __init__(self, config: SandboxConfig, written: Recipe, key: str = "") -> None:
+        self._file = recipes_folder(config) / f"{key}.json"
         self._written = written
+        with suppress(OSError):  # release 0.7 had a folder for each worktree
+            Path(config.data, "recipes", digest(config.repository)[:8], self._file.name).rename(self._file)
 
     def recall(self, base: str) -> Remembered | None:
         """Return the outcome if it still holds. One that works is kept for as long as it is used."""
@@ -40,10 +44,10 @@ class RecipeMemory:
         self._file.touch()
         return remembered
 
-    def list_hosts(self) -> set[str]:
-        """Return those of all outcomes. They share the caches, in which a download hides its host."""
-        outcomes = filter(None, map(self._read, self._file.parent.glob("*.json")))
-        return {host for _, outcome in outcomes for host in outcome.reached}
+    def list_all(self) -> list[Remembered]:
+        """Return the outcomes for all settings, the last used first."""
+        files = sorted(self._file.parent.glob("*.json"), key=lambda file: -file.stat().st_mtime)
+        return list(filter(None, map(self._read, files)))
 
     def store(self, remembered: Remembered) -> None:
         write_atomically(self._file, json.dumps([remembered.commit, remembered.outcome.as_json()]))
