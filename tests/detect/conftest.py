@@ -24,7 +24,7 @@ def propose(tmp_path):
             (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / name).write_bytes(content if isinstance(content, bytes) else textwrap.dedent(content).encode())
         root, notes = Folder(tmp_path, tmp_path, installed.split().__contains__), Notes()
-        runs = ci.read(root, files, notes)
+        runs = ci.usable(ci.read_all(root, files, notes), notes)
         parts = find_parts(root, files, start="", tested=ci.find_tested(runs), tests=[])
         proposer = CheckProposer(root=root, parts=parts, jobs=runs, toolbox=None, has_services=sandbox, notes=notes)
         options = {each.name: proposer.options(each, uses_ci=True) for each in parts}

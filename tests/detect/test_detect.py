@@ -460,3 +460,28 @@ def test_a_linter_that_is_left_out_for_a_missing_program_says_what_to_install(tr
     trial.commit(PYTHON | workflow("pytest", "shoplint"))
     trial.allows_ci = True
     assert "Install shoplint" in " ".join(trial.run().notes)
+
+
+def test_a_job_whose_tests_need_an_artifact_is_not_tried(propose):
+    download = {"uses": "actions/download-artifact@v4"}
+    assert not propose(PYTHON | workflow(download, "rm -rf src", "pytest")).origins
+    assert propose(PYTHON | workflow("pytest", download)).origins
+    pipeline = "build: {script: make, artifacts: {paths: [dist]}}\ntest: {script: pytest, needs: [build]}"
+    assert "needs another job's artifact" in propose(PYTHON | {".gitlab-ci.yml": pipeline}).notes
+
+
+def test_a_side_job_does_not_stand_in_for_one_that_needs_an_artifact(propose):
+    jobs = {
+        "tests": {"steps": [{"uses": "actions/download-artifact@v4"}, {"run": "tox -e py"}]},
+        "colors": {"steps": [{"run": "tox -e color"}]},
+    }
+    assert "unittest" in propose(PYTHON | {WORKFLOW: json.dumps({"on": "push", "jobs": jobs})}).tests[""]["command"]
+
+
+def test_a_pre_commit_hook_that_runs_the_tests_is_no_second_check(trial):
+    trial.commit(PYTHON)
+    hook = trial.repository / ".git/hooks/pre-commit"
+    hook.parent.mkdir()
+    hook.write_text("#!/bin/sh\npython3 -m unittest\n")
+    hook.chmod(0o755)
+    assert len(trial.run().recipe.checks) == 1

@@ -9,7 +9,7 @@ from threading import Thread
 import pytest
 
 from cli.in_process import Keyboard
-from detect.projects import workflow
+from detect.projects import WORKFLOW, workflow
 from detect.trial import QUICK_PYTHON
 from requirements import require
 from runners.repositories import sh
@@ -206,3 +206,15 @@ def test_a_missing_version_is_named_only_beside_a_failure(check_change, verify, 
     assert "3.99" not in result.stderr
     sh(tmp_path / "project", "commit cart.py broken")
     assert "3.99" in verify(folder=tmp_path / "project").stderr
+
+
+@pytest.mark.parametrize("install", [[], ["pip install tax"]], ids=["before the tests", "in setup"])
+def test_a_job_that_edits_tests_loses_to_one_that_does_not(check_change, install):
+    disable = "sed -i s/test_total/off_total/ test_cart.py"
+    scripts = {"a": [disable, *install, "python -m unittest"], "b": ["python -m unittest -b"]}
+    jobs = {name: {"steps": [{"run": line} for line in lines]} for name, lines in scripts.items()}
+    files = {WORKFLOW: json.dumps({"on": "push", "jobs": jobs}), "test_cart.py": f"{TEST}    def test_b(self): pass\n"}
+    result = check_change(BASE | files, {"cart.py": "def total():\n    return 0\n"})
+    assert result.returncode == 1, result.stderr
+    assert "unittest -b" in result.stdout
+    assert "✓" not in result.stderr

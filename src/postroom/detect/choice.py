@@ -2,7 +2,6 @@
 
 import re
 import time
-from collections import Counter
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -92,28 +91,20 @@ class Choice:
             return False
         if sum(bool(find_failed_download(attempt.result)) for attempt in self.attempts) >= MAX_FAILED_DOWNLOADS:
             return False
-        if check.prepare in self._hopeless_preparations:
-            return False
         is_same_setup = (last.setup, last.tools) == (check.setup, check.tools)
         if result.step == "service":
             return last.services != check.services
         if result.step in ("setup", "tool"):
             return not is_same_setup
         has_other_conditions = (last.prepare, last.services) != (check.prepare, check.services)
-        if result.step == "prepare" and setup_of(last) == setup_of(check):
-            return has_other_conditions
+        if result.step == "prepare":
+            is_first = sum(attempt.result.step == "prepare" for attempt in self.attempts) == 1
+            return has_other_conditions or (is_first and setup_of(last) != setup_of(check))
         if result.has_passed:
             return has_other_conditions and bool(check.prepare or check.services)
         if _NO_SERVER.search(result.messages):  # no installer starts one
             return is_same_setup or has_other_conditions or last.environment != check.environment
         return is_same_setup or has_other_conditions or not (has_run_tests and result.verdict == "red")
-
-    @property
-    def _hopeless_preparations(self) -> set[str]:
-        """Those that have failed twice with the same error, so that no installer is to blame."""
-        failed = [attempt for attempt in self.attempts if attempt.result.step == "prepare"]
-        errors = Counter((attempt.check.prepare, find_error(attempt.result.output)) for attempt in failed)
-        return {prepare for (prepare, _), count in errors.items() if count > 1}
 
     @property
     def result(self) -> PartResult:

@@ -7,8 +7,10 @@ from dataclasses import replace
 from postroom.core.checks import MAX_CHECKS, Check
 from postroom.detect import hook
 from postroom.detect.choice import Choice
+from postroom.detect.ci.commands import ResolvedJob
 from postroom.detect.combination import NamedCheck, name_checks
 from postroom.detect.proof import ci_steps
+from postroom.detect.proof.account import list_files
 from postroom.detect.proof.base import describe_failure, has_stopped_at_linter, recipe_of, tally_of
 from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import CheckProposer
@@ -16,6 +18,14 @@ from postroom.detect.remedies import as_sentence, describe_missing, find_error, 
 from postroom.verify.recipe import Recipe, setup_of
 
 MAX_SHOWN_COMMAND = 120
+
+
+class JobEditsTests(Exception):
+    """A job of CI does not run the tests as they are, so that nothing of it can be used."""
+
+    def __init__(self, job: ResolvedJob, paths: list[str]) -> None:
+        super().__init__(f"The {job.definition.title} is not used, since it edits tests: {list_files(paths)}.")
+        self.job = job
 
 
 class Guess:
@@ -65,6 +75,8 @@ class Guess:
                     self.notes.append(advice)
             elif run.edits:
                 self._drop(entry, "it changes the files of the base")
+            elif run.check.name == hook.NAME and run.result.report:
+                self._drop(entry, "it would run the tests a second time")
             elif run.check.name != hook.NAME and self._prover.judge_check(recipe, base, run.check).verdict == "blind":
                 self._drop(entry, "it was not seen to fail on broken code")
             if run.edits:  # the later ones have seen its edits
@@ -101,6 +113,10 @@ class Guess:
         name = next(entry.check.name for entry in self._entries() if replace(entry.check, name="") == choice.check)
         recipe = self._recipe()
         base = self._prover.base.run(recipe, only=name)
+        edited = sorted(self._prover.survey.test_files.keys() & (base.modified | base.edits))
+        is_from_job = any(origin for check, origin in choice.options.tests if check == choice.check)
+        if edited and is_from_job and choice.options.job:
+            raise JobEditsTests(choice.options.job, edited)
         tally = tally_of(base.results[name])
         if has_stopped_at_linter(base.results[name]):
             result = describe_failure(choice.part.name, base.results[name])

@@ -50,6 +50,8 @@ class Options:
 
     part: ProjectPart
     tests: list[Proposal] = field(default_factory=list)
+    job: ResolvedJob | None = None
+    """The one from which the tests with an `origin` come."""
     further: list[JobCommand] = field(default_factory=list)
     """The linters, and the other tests of the same job."""
     needs_sandbox: list[str] = field(default_factory=list)
@@ -79,6 +81,7 @@ class CheckProposer:
         if not self.has_services and tests and all(test.job.services for test in tests):
             return Options(part=part, needs_sandbox=[service.name for service in tests[0].job.services])
         options = Options(part=part)
+        main = tests[:1]
         tests = self._usable(tests)
         tools = self._tools(options, tests[0].job if tests else None)
         guesses = [replace(guess, tools=tools) for guess in self._guesses(part)]
@@ -86,7 +89,7 @@ class CheckProposer:
         options.has_browser_tests = any(_BROWSER_SETTINGS.match(file.name) for file in self._folder(part).files)
         if uses_ci:
             if tests:
-                self._add_ci_tests(options, tests, guesses)
+                self._add_ci_tests(options, tests, guesses, is_main=tests[0] in main)
             linters = [linter for linter in self._commands_for(part, "lint") if not linter.command.may_fail]
             options.further += self._usable(linters)
         return options
@@ -109,8 +112,8 @@ class CheckProposer:
                 steps.append(command.text)
         return list(zip(steps, linters, strict=True))
 
-    def _add_ci_tests(self, options: Options, tests: list[JobCommand], guesses: list[Check]) -> None:
-        """Put the best of CI's tests before the guesses."""
+    def _add_ci_tests(self, options: Options, tests: list[JobCommand], guesses: list[Check], *, is_main: bool) -> None:
+        """Put CI's main test before the guesses. If that cannot run here, the next job may check something else."""
         job, command = tests[0]
         as_in_ci = []
         for is_whole in (False, True):
@@ -125,13 +128,14 @@ class CheckProposer:
         text = command.purpose.text
         if not options.missing:  # tox and nox insist on CI's version of Python
             text = _WATCHED_WRAPPER.sub("", text)
-        ordered = [*mixed, *as_in_ci] if scripts.is_unfit(text) else [*as_in_ci, *mixed]
+        ordered = [*mixed, *as_in_ci] if scripts.is_unfit(text) or not is_main else [*as_in_ci, *mixed]
         if _ALL_ENVIRONMENTS.search(command.text):
             ordered.sort(key=lambda check: check in as_in_ci or not scripts.runs_tests(check.command))
         if not (ordered[0].prepare or ordered[0].services):
             ordered[:1] = self._with_local_settings(ordered[:1])
         proposals = [Proposal(check, origin="" if check in guesses else job.definition.file) for check in ordered]
         options.tests = proposals + options.tests
+        options.job = job
         options.packages = job.packages
         options.further += [test for test in tests[1:] if test.job is job]
 

@@ -10,7 +10,7 @@ from postroom.detect.agent.loop import AgentLoop
 from postroom.detect.choice import Choice
 from postroom.detect.ci.model import Notes
 from postroom.detect.ci.roles import examine
-from postroom.detect.guess import Guess
+from postroom.detect.guess import Guess, JobEditsTests
 from postroom.detect.model import Commands, PartResult, TrialOutcome
 from postroom.detect.outcomes import conclude, conclude_untried, with_checks
 from postroom.detect.parts import ProjectPart, folder_of
@@ -70,6 +70,7 @@ class _Trial:
         self._hook = hook.find_hook(steps.git, steps.workspace.tracked) if steps.request.proposes_extras else None
         self._rule_notes = Notes()
         """What the rules cannot take from CI."""
+        self._jobs = ci.usable(self._survey.jobs, self._rule_notes)
         steps.notes += self._survey.ci_notes.sentences
 
     def prove_written(self) -> TrialOutcome:
@@ -87,11 +88,14 @@ class _Trial:
     def resume_or(self, guess: Callable[[], TrialOutcome]) -> TrialOutcome:
         """Prove what an agent has written earlier, and `guess` only if that falls short."""
         resumed = earlier.prove_agent_recipes(self._prover)
-        if not resumed:
-            return guess()
-        if resumed.is_complete:
+        if resumed and resumed.is_complete:
             return resumed
-        return min(resumed, guess(), key=lambda outcome: outcome.rank)
+        while True:
+            try:
+                return min(filter(None, [resumed, guess()]), key=lambda outcome: outcome.rank)
+            except JobEditsTests as error:
+                self._steps.notes.append(str(error))
+                self._jobs = [job for job in self._jobs if job.definition.title != error.job.definition.title]
 
     def find(self) -> TrialOutcome:
         """Search for the commands of each part."""
@@ -208,7 +212,7 @@ class _Trial:
         return CheckProposer(
             root=steps.root,
             parts=self._parts,
-            jobs=ci.usable(self._survey.jobs, self._rule_notes),
+            jobs=self._jobs,
             toolbox=toolbox,
             has_services=steps.isolation.has_services,
             notes=self._rule_notes,

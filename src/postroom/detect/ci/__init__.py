@@ -11,11 +11,6 @@ from postroom.verify.ci_record import OTHER_CI_PATHS
 from postroom.verify.testing import scripts
 
 
-def read(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJob]:
-    """Return the jobs that test or lint a change."""
-    return usable(read_all(root, tracked, notes), notes)
-
-
 def read_all(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJob]:
     """Return the jobs that run for a change, other than Postroom's own."""
     for path in sorted(path for path in tracked if path.startswith(OTHER_CI_PATHS)):
@@ -43,11 +38,14 @@ def usable(jobs: Iterable[ResolvedJob], notes: Notes) -> list[ResolvedJob]:
     """Return the jobs from which the rules may take tests and linters."""
     kept = []
     for job in jobs:
-        try:
-            if _checks_changes(job):
-                kept.append(job)
-        except Unusable as error:
-            notes.leave_out(job.definition.title, str(error))
+        roles = {command.purpose.role for command in job.commands}
+        deployments = (command.purpose.text for command in job.commands if command.purpose.role == "deploy")
+        if not (roles & {"test", "lint", "browser"} or any(map(scripts.runs_tests, deployments))):
+            continue
+        if job.definition.deploys or "deploy" in roles:
+            notes.leave_out(job.definition.title, "it deploys or publishes")
+        elif roles & {"test", "lint"}:
+            kept.append(job)
     return kept
 
 
@@ -64,14 +62,3 @@ def find_tested(jobs: Iterable[ResolvedJob]) -> set[tuple[str, str]]:
 def _only_runs_postroom(job: ResolvedJob) -> bool:
     has_unread_checks = job.definition.actions or job.definition.foreign_steps
     return job.runs_postroom and not has_unread_checks and all(map(provisions, job.commands))
-
-
-def _checks_changes(job: ResolvedJob) -> bool:
-    """Return whether a job tests or lints. Raise Unusable if it does, but must not run here."""
-    roles = {command.purpose.role for command in job.commands}
-    deployments = (command.purpose.text for command in job.commands if command.purpose.role == "deploy")
-    if not (roles & {"test", "lint", "browser"} or any(map(scripts.runs_tests, deployments))):
-        return False
-    if job.definition.deploys or "deploy" in roles:
-        raise Unusable("it deploys or publishes")
-    return bool(roles & {"test", "lint"})

@@ -44,6 +44,8 @@ def check_of(job: ResolvedJob, command: Command, root: Folder, *, is_whole: bool
 
     Unless `is_whole`, builds and the commands for other languages are left out.
     """
+    if job.definition.needs_artifact:
+        raise Unusable("it needs another job's artifact")
     installs, preparation = _divide(job, command, is_whole)
     directory = command.directory
     environment = _environment([*installs, *preparation, command])

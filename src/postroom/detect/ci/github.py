@@ -15,6 +15,7 @@ from postroom.detect.ci import documents, services
 from postroom.detect.ci.documents import listed, short_or_long, text, variables
 from postroom.detect.ci.expressions import evaluate, fill, may_hold
 from postroom.detect.ci.model import ROOT, CiJob, CiStep, Notes, Unusable
+from postroom.verify.testing import scripts
 
 FILES = re.compile(r"\.(github|gitea|forgejo)/workflows/[^/]+\.ya?ml")
 MAX_COMBINATIONS = 256
@@ -156,6 +157,8 @@ class _Reader:
             self._call(action, step)._add_steps(job, table(action, "runs"), "")
         elif script := _script_of_action(uses):
             job.steps.append(self._read_step(script, inputs.get("working-directory", ""), step))
+        elif "download-artifact" in uses:
+            job.needs_artifact |= not any(scripts.runs_tests(earlier.script) for earlier in job.steps)
         elif kind := services.kind_of(uses):
             job.services.append(_service_of_action(kind, inputs))
         elif inputs.get("push") == "true" or (_DEPLOYS.search(uses) and not _REPORTS.search(uses)):

@@ -108,6 +108,7 @@ def _read_job(file: str, name: str, job: dict[str, Any], pipeline: dict[str, Any
     values = _expand_variables(declared)
     image = _image_name(job.get("image"), values)
     result = CiJob(file=file, name=name, deploys=_deploys(name, job), tools=versions.of_image(image))
+    result.needs_artifact = _needs_artifact(job, pipeline)
     for container in _flatten(job.get("services"), pipeline):
         _add_service(result, container, values)
     script = "\n".join(map(text, _flatten([job.get("before_script"), job["script"]], pipeline)))
@@ -115,6 +116,12 @@ def _read_job(file: str, name: str, job: dict[str, Any], pipeline: dict[str, Any
     environment = {variable: values[variable] for variable in declared if not re.search("CACHE|^GIT_", variable)}
     result.steps = [CiStep(script, "", environment, may_fail=job.get("allow_failure") == "true")]
     return result
+
+
+def _needs_artifact(job: dict[str, Any], pipeline: dict[str, Any]) -> bool:
+    needs = listed(job.get("dependencies", job.get("needs")))
+    names = [text(short_or_long(need, "job")) for need in needs if table(need).get("artifacts") != "false"]
+    return any("paths" in table(pipeline, name, "artifacts") for name in names)
 
 
 def _expand_variables(declared: dict[str, str]) -> dict[str, str]:

@@ -54,6 +54,8 @@ class CiJob:
     tools: dict[str, str] = field(default_factory=dict)
     """The versions of Python and Node, as they are written."""
     deploys: bool = False
+    needs_artifact: bool = False
+    """Whether it works on files that another job has made."""
     is_after_merge: bool = False
     """Whether it runs only for pushes to certain branches."""
     omitted: list[str] = field(default_factory=list)
