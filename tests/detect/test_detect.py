@@ -485,3 +485,10 @@ def test_a_pre_commit_hook_that_runs_the_tests_is_no_second_check(trial):
     hook.write_text("#!/bin/sh\npython3 -m unittest\n")
     hook.chmod(0o755)
     assert len(trial.run().recipe.checks) == 1
+
+
+def test_a_later_job_uninstalls_no_linter(propose):
+    scripts = {"test": "pytest", "lint": "pip install flake8\nflake8", "docs": "cd docs\nuv sync\nuv run codespell"}
+    jobs = {name: {"steps": [{"run": script}]} for name, script in scripts.items()}
+    linters = propose(PYTHON | {WORKFLOW: json.dumps({"on": "push", "jobs": jobs})}).linters[""]
+    assert linters[1]["setup"] == "uv sync --inexact"

@@ -106,6 +106,8 @@ class CheckProposer:
             if test and test.directory == check.directory:
                 setups = " && ".join(earlier.setup for earlier in (test, *linters))
                 check = replace(check, setup=checks.linter_setup(job, command, self.root, existing=setups))
+            else:  # unlike CI's jobs, the checks may share an environment
+                check = replace(check, setup=re.sub(r"\buv sync(?![^&]*exact)", "uv sync --inexact", check.setup))
             check = replace(check, tools=test.tools if test else self._tools(options, job))
             if not any(other.command == check.command and other.directory == check.directory for other in linters):
                 linters.append(check)

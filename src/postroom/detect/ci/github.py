@@ -32,10 +32,10 @@ _NEEDLESS = re.compile(
 _INSTALLS = re.compile(r"(?i)setup|install|toolchain|download")
 _COMMANDS = {
     r"pre-commit/action|prek-action": "pip install pre-commit && pre-commit install-hooks && pre-commit run -a",
-    r"ruff-action": "pip install ruff && ruff check",
+    r"ruff-action": 'pip install --target .venv/opt ruff && export PATH="$PATH:.venv/opt/bin" && ruff check',
     r"npm-install": "npm ci",
 }
-"""What well-known actions do."""
+"""What well-known actions do. As in CI, ruff is none of the environment's packages, which `uv sync` would remove."""
 _OTHER_SYSTEM = re.compile("(?i)windows|macos")
 _RANDOM_PORT = re.compile(r"\$\{\{ *job\.services\.[\w-]+\.ports\[\W?(\d+)\W?\] *\}\}")
 
