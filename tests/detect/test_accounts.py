@@ -8,7 +8,7 @@ from postroom.detect import ci
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.model import Notes
 from postroom.detect.proof.ci_steps import UNEXPLAINED, account_for_steps
-from postroom.detect.proof.imports import find_importers
+from postroom.detect.proof.probes import find_importers
 from postroom.detect.proof.suite import SuiteAccountant
 from postroom.detect.survey import Survey
 from postroom.verify.evidence.tally import Tally
@@ -151,7 +151,7 @@ def test_each_step_of_ci_is_used_or_named(read_ci):
 @pytest.mark.parametrize(
     ("test", "text", "imported"),
     [
-        ("tests/test_a.py", "import json, shop.cart", {"src/shop/cart.py"}),
+        ("tests/test_a.py", "import json, shop.cart", {"src/shop/__init__.py", "src/shop/cart.py"}),
         ("tests/test_a.py", "from shop import (\n    cart,\n)", {"src/shop/__init__.py", "src/shop/cart.py"}),
         ("src/shop/tests/test_a.py", "from ..cart import total", {"src/shop/cart.py"}),
         ("web/a.test.ts", "import {\n a,\n} from './lib/cart.js'", {"web/lib/cart.ts"}),

@@ -141,6 +141,7 @@ REMOVED_MODULES = {
     "verify.evidence.trees": ["verify.plan.decide"],
     "verify.evidence.base_results": ["verify.evidence.samples"],
     "detect.proof.omitted_steps": ["detect.proof.ci_steps"],
+    "detect.proof.imports": ["detect.proof.probes"],
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""
 

@@ -1,5 +1,6 @@
 """Run a check on broken files, to see that it can fail, runs the checkout's code, and reports real tests."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
 from dataclasses import replace
@@ -13,6 +14,7 @@ from postroom.detect.proof.account import list_names
 from postroom.detect.proof.base import has_failed, tally_of
 from postroom.detect.steps import TrialSteps
 from postroom.sandbox.model import Interrupted
+from postroom.verify.evidence.imports import Imports
 from postroom.verify.executor import Enclosure
 from postroom.verify.model import CheckResult
 from postroom.verify.recipe import Recipe, covers, essence_of
@@ -21,7 +23,9 @@ from postroom.verify.testing.commands import without_report
 
 BROKEN_TESTS = 3
 MAX_SURVIVORS = 2
-"""A test may import a file only for its types, or replace it by a mock."""
+"""A file may be imported only for its types, or in a test that is skipped."""
+_MOCK = re.compile(r"""[mM]ock\w*\(\s*(['"][^'"\n]+['"])""")
+_TYPE_IMPORT = re.compile(r"""(?m)^import type\b[^'"]*.*""")
 
 
 class Judgement(NamedTuple):
@@ -185,6 +189,19 @@ class Probes:
         if test_files and not has_marker:  # a part of the suite may fail for an old test, or for its low coverage
             is_new = False
         return _BrokenRun(result, is_new, has_marker)
+
+
+def find_importers(tests: Mapping[str, str], sources: set[str]) -> dict[str, str]:
+    """Map each source file that a test loads to the shortest such test file. `tests` has the files' texts."""
+    imports = Imports([path for path in sources if mutation.can_add_test(path)], tracked=sources, go_modules={})
+    importers: dict[str, str] = {}
+    for path in sorted(tests, key=lambda path: len(tests[path])):
+        text = _TYPE_IMPORT.sub("", tests[path])
+        for mocked in _MOCK.findall(text):
+            text = text.replace(mocked, "''")
+        for source in imports.of(path, text):
+            importers.setdefault(source, path)
+    return importers
 
 
 def _failed_files(run: _BrokenRun) -> set[str]:

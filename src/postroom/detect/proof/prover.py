@@ -11,8 +11,7 @@ from postroom.detect.parts import ProjectPart, folder_of, is_within
 from postroom.detect.proof import ci_steps
 from postroom.detect.proof.account import list_files, list_names
 from postroom.detect.proof.base import BaseRun, BaseRuns, describe_failure, tally_of
-from postroom.detect.proof.imports import find_importers
-from postroom.detect.proof.probes import Judgement, Probes
+from postroom.detect.proof.probes import Judgement, Probes, find_importers
 from postroom.detect.proof.suite import SuiteAccountant
 from postroom.detect.remedies import as_sentence
 from postroom.detect.steps import TrialSteps

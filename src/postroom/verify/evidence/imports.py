@@ -48,6 +48,8 @@ class Imports:
         """Whether an import that is not relative may be looked up in a folder."""
         if importer.endswith(".go") or f"{folder}/__init__.py" in self._tracked:
             return False
+        if importer.endswith(".py") and posixpath.basename(folder) == "src":
+            return True
         return "/" in module or folder == posixpath.dirname(importer)  # a single word may be any library
 
 
@@ -65,7 +67,8 @@ def _module_of(path: str, go_modules: dict[str, str]) -> str:
 
 
 def _script_module(path: str) -> str:
-    return _SCRIPT_SUFFIX.sub("", path).removesuffix("/index")
+    module = _SCRIPT_SUFFIX.sub("", path).removesuffix("/index")
+    return "." if module == "index" else module
 
 
 def _find_names(root: Node, language: str) -> Iterator[str]:
