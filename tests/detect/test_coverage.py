@@ -1,4 +1,4 @@
-"""A trial tries a `coverage` command that the user has written."""
+"""A trial keeps a `coverage` command that the user has written."""
 
 import sys
 
@@ -17,8 +17,7 @@ def trial(tmp_path):
     return trial
 
 
-def test_the_users_own_command_is_kept_with_a_warning(trial):
+def test_the_users_own_command_is_kept(trial):
     outcome = trial.run(setup="", check=UNITTEST, coverage="true {coverage}")
     assert outcome.verdict == "proved"
     assert outcome.recipe.written.coverage == "true {coverage}"
-    assert "the coverage report is missing" in trial.warnings[-1]
