@@ -1,4 +1,4 @@
-"""`init` repeats nothing that it has observed, and shares that with `postroom verify`."""
+"""`init` repeats nothing that it has observed."""
 
 import json
 
@@ -8,9 +8,8 @@ from detect.projects import IMPORT_CART, PYTHON, SHOP
 from postroom.detect.journal import Journal, recipes_folder
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.git.repository import Git
-from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.sandbox.model import Interrupted, Log
-from postroom.verify.api import open_verifier
+from postroom.sandbox.config import SandboxConfig
+from postroom.sandbox.model import Interrupted
 from postroom.verify.recipe import Recipe
 from postroom.verify.recipe_sources import with_findings
 from standins.forges.driver import git
@@ -84,13 +83,3 @@ def test_the_recipe_that_the_agent_of_verify_has_found_on_the_base_comes_first(t
     recipes_folder(config).mkdir(parents=True)
     (recipes_folder(config) / "key.json").write_text(json.dumps([commit, outcome.as_json()]))
     assert trial.run(resumes=True).recipe.summary == (recipe.summary if is_on_base else "make test")
-
-
-@pytest.mark.parametrize("secrets", [{}, {"SHOP_TOKEN": "made-up"}])
-def test_verify_gets_the_results_unless_the_trial_had_a_secret(trial, config, secrets):
-    trial.commit(SHOP)
-    environment = Environment(variables=dict(trial.variables), secrets={})
-    trial.variables |= secrets
-    recipe = trial.run().recipe
-    with open_verifier(config, recipe, base="HEAD", environment=environment, log=Log(), quarantine="fork") as verifier:
-        assert bool(verifier.stored("HEAD").results) == (not secrets)

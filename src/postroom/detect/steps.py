@@ -4,7 +4,6 @@ import shutil
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from functools import cached_property
 from pathlib import Path
 
 from postroom.core.caller import TRIAL_RUN
@@ -29,7 +28,7 @@ from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.verify.check_workspace import HOME
-from postroom.verify.conditions import conditions_of, is_same_in_quarantine
+from postroom.verify.conditions import conditions_of
 from postroom.verify.model import CheckResult
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
@@ -167,20 +166,9 @@ class TrialSteps:
         recipe = replace(recipe, ci=bool(self.project.ci))
         return Verifier(recipe=recipe, workspace=self.workspace, shell=self._shell, results=self._results)
 
-    def stores(self, recipe: Recipe) -> list[Verifier]:
-        """Return verifiers that store results for runs and, if its conditions are equal, for `postroom verify`."""
-        for_runs = replace(self.verifier(recipe), results=Results(Path(self.request.config.data)))
-        if not self._shell_of_verify:
-            return [for_runs]
-        return [for_runs, replace(for_runs, shell=self._shell_of_verify)]
-
-    @cached_property
-    def _shell_of_verify(self) -> Shell | None:
-        """Its results keep keys of their own, so that nothing that a stranger's change has left can serve a run."""
-        if self.isolation.quarantine or not is_same_in_quarantine(self.isolation, self.git):
-            return None
-        config = replace(self.isolation.config, name="")
-        return replace(self._shell, isolation=replace(self.isolation, config=config, quarantine=self._scratch))
+    def shared_verifier(self, recipe: Recipe) -> Verifier:
+        """Return a verifier whose stored results outlast the trial."""
+        return replace(self.verifier(recipe), results=Results(Path(self.request.config.data)))
 
     def toolbox(self) -> Toolbox:
         def run(command: str, directory: str) -> str:

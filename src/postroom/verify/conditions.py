@@ -3,10 +3,7 @@
 from pathlib import Path
 
 from postroom.git import copies
-from postroom.git.repository import Repository, is_lfs
-from postroom.sandbox import mounts, quarantine
 from postroom.sandbox.isolation import Isolation
-from postroom.sandbox.variables import filter_variables
 from postroom.verify.recipe import Recipe, needs_of
 from postroom.verify.results import digest
 
@@ -26,19 +23,6 @@ def conditions_of(isolation: Isolation) -> str:
         isolation.runtimes,
         bool(isolation.quarantine),
     )
-
-
-def is_same_in_quarantine(isolation: Isolation, git: Repository) -> bool:
-    """Return whether commands get no file, variable or login that a quarantine would withhold."""
-    if isolation.config.copy or not all(is_lfs(git.config[key]) for key in git.filters):
-        return False
-    variables = isolation.variables
-    if isolation.config.sandbox:
-        settings = mounts.find(variables, private=isolation.private).settings
-        if any(quarantine.without_logins(text) != text for text in settings.values()):
-            return False
-        variables = filter_variables(variables, configured=isolation.configured, model_keys=isolation.model_keys)
-    return quarantine.for_project(variables, isolation.configured) == variables
 
 
 def versions_of(recipe: Recipe, isolation: Isolation) -> list[dict[str, str]]:

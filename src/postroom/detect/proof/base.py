@@ -80,8 +80,7 @@ class _Series:
         circumstances = Circumstances(after=after, modified=steps.workspace.list_modified(), hosts=hosts)
         run = CheckRun(check, key, verification.results[check.name], edits, circumstances)
         if not run.has_failed:  # the user is about to fix a failure, perhaps on the machine
-            for store in steps.stores(self._recipe):
-                store.store(steps.commit, replace(verification, edits=edits))
+            steps.shared_verifier(self._recipe).store(steps.commit, replace(verification, edits=edits))
             steps.journal.checks[key] = circumstances
             steps.journal.save()
         return run
@@ -143,7 +142,7 @@ class BaseRuns:
         circumstances = steps.journal.checks.get(key)
         if not circumstances:
             return None
-        stored = steps.stores(recipe)[0].stored(steps.commit, {check.name: ()})
+        stored = steps.shared_verifier(recipe).stored(steps.commit, {check.name: ()})
         result = stored.results.get(check.name)
         if not result or has_failed(result, base=result):
             return None
