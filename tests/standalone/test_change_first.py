@@ -59,6 +59,7 @@ def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_
 def test_a_linter_whose_preparation_fails_on_the_base_is_named(check_change):
     result = check_change(BASE | workflow("python -m unittest", "python absent.py", "flake8"), FIX)
     assert result.returncode == 0, result.stderr
+    assert "check tests on the base" not in list_checks(result)
     assert "flake8" in result.stdout.partition("In CI, but not run here:")[2]
 
 
@@ -218,3 +219,9 @@ def test_a_job_that_edits_tests_loses_to_one_that_does_not(check_change, install
     assert result.returncode == 1, result.stderr
     assert "unittest -b" in result.stdout
     assert "✓" not in result.stderr
+
+
+def test_a_step_that_cannot_run_does_not_cost_the_whole_suite_of_the_base(check_change):
+    result = check_change(BASE | workflow("python -m unittest", "python -m nox -s integration"), FIX)
+    assert "It is left out" in " ".join(result.stderr.split())
+    assert "check tests on the base" not in list_checks(result)

@@ -90,7 +90,8 @@ def _sort_out_failures(
             checked = failures.without_check(checked, name)
         else:
             dialog.say(" ".join(filter(None, [cause, problem.remedy, describe_missing(problem, packages=[])])))
-            if not result.command.was_cut_off:  # another guess would hang too
+            is_further_suite = result.report and commands[name] not in tests
+            if not (result.command.was_cut_off or is_further_suite):  # another guess would change neither
                 part = name.removesuffix(" tests") if len(outcome.results) > 1 else ""
                 problems.append(replace(problem, name=part, command=commands[name]))
     return checked, problems

@@ -7,6 +7,7 @@ from postroom.detect.model import PartResult
 from postroom.detect.omissions import with_omissions
 from postroom.detect.proof.base import describe_failure, has_failed, has_stopped_at_linter, tally_of
 from postroom.sandbox.isolation import Contacts
+from postroom.verify.causes import find_cause
 from postroom.verify.change_check import CheckedChange
 
 
@@ -33,9 +34,19 @@ def learn_hosts(checked: CheckedChange) -> set[str]:
 def find_unusable(checked: CheckedChange, test_commands: Collection[str]) -> dict[str, PartResult]:
     """Return the checks that fail on the base too, and so badly that a change cannot be compared with it."""
     head = checked.verification
-    only = dict.fromkeys(head.with_prerequisites(head.failures, list(head.results)), ())
-    on_base = checked.verifier.verify_base(checked.change.base.commit, only=only)
+    base = checked.change.base.commit
     unusable = {}
+    for name, result in head.failures.items():
+        earlier = head.with_prerequisites([name], list(head.results))
+        if result.report or result.diagnostics or not any(head.results[other].report for other in earlier):
+            continue
+        # The same error without the earlier checks shows that it does not depend on their files.
+        alone = checked.verifier.run(base, name="the base", only={name: ()}).results[name]
+        is_same = find_cause(alone.command.tail) == find_cause(result.command.tail) != ""
+        if is_same and has_failed(alone, base=alone):
+            unusable[name] = describe_failure(name, alone)
+    only = dict.fromkeys(head.with_prerequisites(head.failures.keys() - unusable.keys(), list(head.results)), ())
+    on_base = checked.verifier.verify_base(base, only=only)
     for name, result in on_base.failures.items():
         lacks_tests = result.script in test_commands and has_stopped_at_linter(result)
         if name in head.failures and (lacks_tests or has_failed(result, base=result)):
