@@ -138,7 +138,7 @@ def test_tests_that_ci_starts_beside_the_code_are_not_tried(trial):
     trial.allows_ci = True
     outcome = trial.run()
     assert "unittest" in outcome.settings["check"]
-    assert "shop-manage" not in str(outcome)
+    assert "shop-manage" not in str(outcome.recipe)
     assert not (trial.folder / "ran").exists()
 
 

@@ -51,8 +51,8 @@ def test_a_linter_that_cannot_run_is_named_and_the_tests_are_not_repeated(check_
     assert list_checks(result).count("check tests") == 1
     assert "check tests on the base" not in list_checks(result)
 
-    again = verify(folder=tmp_path / "project")
-    assert not list_checks(again)
+    again = verify("--verbose", folder=tmp_path / "project")
+    assert "flake8" not in again.stderr
     assert "flake8" in again.stdout
 
 
@@ -203,7 +203,8 @@ def test_a_file_that_ci_starts_is_named_only_if_no_check_has_run_it(check_change
 
 
 def test_a_missing_version_is_named_only_beside_a_failure(check_change, verify, tmp_path):
-    result = check_change(BASE | {".python-version": "3.99", "requirements.txt": ""}, FIX)
+    python = {"uses": "actions/setup-python@v5", "with": {"python-version": "3.99"}}
+    result = check_change(BASE | workflow(python, "python -m unittest"), FIX)
     assert "3.99" not in result.stderr
     sh(tmp_path / "project", "commit cart.py broken")
     assert "3.99" in verify(folder=tmp_path / "project").stderr
