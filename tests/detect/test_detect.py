@@ -8,6 +8,7 @@ import pytest
 import tomlkit
 
 from detect.projects import CASE, IMPORT_CART, NODE, PYTHON, SHOP, WORKFLOW, under, workflow
+from postroom.verify.testing.linters import is_one_linter
 from requirements import require
 
 LINT = "python3 -m ast cart.py"
@@ -492,3 +493,9 @@ def test_a_later_job_uninstalls_no_linter(propose):
     jobs = {name: {"steps": [{"run": script}]} for name, script in scripts.items()}
     linters = propose(PYTHON | {WORKFLOW: json.dumps({"on": "push", "jobs": jobs})}).linters[""]
     assert linters[1]["setup"] == "uv sync --inexact"
+
+
+def test_the_ruff_of_an_action_is_no_package_of_the_environment(propose):
+    [ruff] = propose(PYTHON | workflow("uv sync", "uv run pytest", {"uses": "astral-sh/ruff-action@v3"})).linters[""]
+    assert ruff["setup"] == "uv pip install --target .venv/opt ruff"
+    assert is_one_linter(ruff["command"])

@@ -38,7 +38,9 @@ def show_results(checked: CheckedChange, dialog: Dialog) -> None:
     for name, result in checked.verification.results.items():
         rows.append(("", _describe(name, result)))
         if not result.has_passed:
-            rows.append(("", f"  {checked.verifier.sanitize(find_error(result.command.tail))}"))
+            findings = (diagnostic.describe() for diagnostic in result.diagnostics or () if diagnostic.file)
+            cause = next(findings, find_error(result.command.tail))
+            rows.append(("", f"  {checked.verifier.sanitize(cause)}"))
     dialog.show(f"The checks on the change, not yet compared with {checked.change.base.name}:", rows)
 
 

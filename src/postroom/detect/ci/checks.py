@@ -89,7 +89,7 @@ def linter_setup(job: ResolvedJob, linter: Command, root: Folder, *, existing: s
     script = _join([step for step in adding if _adapt(step, root) not in existing], linter.directory, root)
     pip = "uv pip" if re.search(r"\buv (sync|venv)", existing) else ".venv/bin/pip"
     script = re.sub(r"(uv |python\S* -m )?\bpip3? install", f"{pip} install", script)
-    return f"{ACTIVE_VENV} && {script}" if ".venv/" in script and ".venv" not in existing else script
+    return f"{ACTIVE_VENV} && {script}" if ".venv/bin/" in script and ".venv" not in existing else script
 
 
 def _divide(job: ResolvedJob, command: Command, is_whole: bool) -> tuple[list[Command], list[Command]]:

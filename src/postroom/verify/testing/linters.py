@@ -98,6 +98,7 @@ def runs_alone(command: str, output: str) -> bool:
 
 def is_one_linter(command: str) -> bool:
     """Return whether a command starts a linter itself, so that no later step can have been left out."""
+    command = re.sub(r"^(export \S+ && )+", "", command)
     for word in split_words(_RUNS_PROGRAM.sub("", command)):
         program = program_name(word)
         if not (is_assignment(word) or _LAUNCHER.fullmatch(program)):
