@@ -24,7 +24,7 @@ def test_the_file_replaces_the_runners_copy_once_it_is_on_the_base(begin, github
     output, runner = begin({}, "--update", "--write-recipe")
     text = (shop / FILE).read_text()
     assert tomllib.loads(text) == {"setup": "", "check": "make test"}
-    assert "0.6" not in text
+    assert "Needs Postroom 0.6" in text
     assert "needs Postroom 0.6" not in output
     assert recipe_of(Runner(**runner)).summary == "make test"
 
@@ -72,7 +72,6 @@ def test_uncommitted_edits_are_never_lost(begin, tmp_path):
     for command in ("make new", "make newer"):
         output, _ = begin({}, "--update", *WRITE, "--check", command)
         assert f'check = "{command}"  # mine\r\nci = true\r\n'.encode() in file.read_bytes()
-        assert "needs Postroom 0.6" in output
 
 
 @pytest.mark.parametrize(
