@@ -210,7 +210,7 @@ def test_a_missing_version_is_named_only_beside_a_failure(check_change, verify, 
     assert "3.99" in verify(folder=tmp_path / "project").stderr
 
 
-@pytest.mark.parametrize("install", [[], ["pip install tax"]], ids=["before the tests", "in setup"])
+@pytest.mark.parametrize("install", [[], ["python3 -m venv .venv"]], ids=["before the tests", "in setup"])
 def test_a_job_that_edits_tests_loses_to_one_that_does_not(check_change, install):
     disable = "sed -i s/test_total/off_total/ test_cart.py"
     scripts = {"a": [disable, *install, "python -m unittest"], "b": ["python -m unittest -b"]}
