@@ -34,7 +34,7 @@ def test_an_unchanged_tree_runs_nothing(shop, verify):
     second = verify("--json")
     assert ": sh -e tests/price" in first.stderr
     assert ": sh -e tests/price" not in second.stderr
-    assert json.loads(second.stdout) == json.loads(first.stdout)
+    assert json.loads(second.stdout) | {"runs": []} == json.loads(first.stdout) | {"runs": []}
 
 
 def test_the_merge_is_checked_as_in_ci(shop, verify):

@@ -6,10 +6,11 @@ from dataclasses import dataclass, replace
 from posixpath import dirname, join, splitext
 from typing import NamedTuple
 
-from postroom.detect import candidates, mutation
+from postroom.detect import candidates
 from postroom.detect.candidates import node
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.roles import examine
+from postroom.verify import mutation
 
 FEW_FILES = 5
 """With fewer source files and no tests, a folder beside others is not worth a verdict."""

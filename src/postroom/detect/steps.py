@@ -9,7 +9,6 @@ from pathlib import Path
 from postroom.core.caller import TRIAL_RUN
 from postroom.core.checks import Check
 from postroom.core.text import plain
-from postroom.detect import mutation
 from postroom.detect.agent_protocol import Agent
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.journal import Journal
@@ -27,6 +26,7 @@ from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
+from postroom.verify import mutation
 from postroom.verify.check_workspace import HOME
 from postroom.verify.conditions import conditions_of
 from postroom.verify.model import CheckResult

@@ -6,11 +6,12 @@ from functools import cached_property
 from typing import Literal
 
 from postroom.core.checks import Check
-from postroom.detect import mutation
+from postroom.git.edits import commit_edited
 from postroom.git.listings import Listings
 from postroom.git.objects import read_texts
 from postroom.review.execution import FileResult, Side, open_side
 from postroom.review.intake import ReviewTest
+from postroom.verify import mutation
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.coverage.escapes import COPY
 from postroom.verify.coverage.languages import language_of
@@ -19,6 +20,7 @@ from postroom.verify.hangs import hang_limit_s
 from postroom.verify.inventory import parents
 from postroom.verify.model import CheckResult, Instrument, Measurement
 from postroom.verify.recipe import covers, is_test
+from postroom.verify.runs import Tree
 from postroom.verify.verifier import Verifier
 
 REPEATS = 2
@@ -156,8 +158,8 @@ class Reproducer:
         sources = [path for path in sources if not is_test(path, self.verifier.recipe)]
         scripts = [attempt for attempt in attempts if mutation.can_add_test(attempt.test.path)]
         if scripts:
-            broken = mutation.commit_broken(self.verifier.git, base, sources, mutation.failing_line)
-            self._test_further(scripts, broken, mutation.TREE, _run_on_broken_code)
+            broken = commit_edited(self.verifier.git, base, sources, mutation.failing_line)
+            self._test_further(scripts, broken, Tree.BROKEN, _run_on_broken_code)
         for attempt in attempts:  # broken code would not compile, whatever such a test does
             if attempt in scripts:
                 continue

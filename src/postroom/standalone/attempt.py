@@ -7,7 +7,6 @@ from postroom.detect.model import PartResult, TrialOutcome
 from postroom.detect.remedies import as_sentence, describe_missing, find_error
 from postroom.git.limits import some_of
 from postroom.onboarding.dialog import Dialog
-from postroom.standalone import blindness
 from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.check_workspace import CheckWorkspace
@@ -59,19 +58,16 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
     problems: list[PartResult] = []
     if is_guessed and checked.verification.failures:
         checked, problems = _sort_out_failures(checked, outcome, dialog)
-    report = checked.examine().report()
-    if not report.has_passed:
+    assessment = replace(checked, doubt="guessed" if is_guessed else "written").examine()
+    report = assessment.report()
+    if not (is_guessed and report.has_passed):
         return Attempt(checked, report, problems)
-    if is_guessed and (ignored := blindness.list_ignored_failures(checked, report)):
+    if ignored := assessment.ignored_failures:
         raise CannotCheck(
             f"the check exits with 0 although tests fail: {some_of(ignored)}",
             hint="give --check a command that runs the tests, and exits with their result",
         )
-    sources = blindness.list_changed_sources(checked)
-    reason = blindness.find(checked, report) if is_guessed or sources else ""
-    if reason and not is_guessed:  # the user may have chosen to run only linters
-        return Attempt(checked, replace(report, findings=[*report.findings, Finding.about("uncovered", sources)]))
-    return Attempt(checked, report, blindness=reason)
+    return Attempt(checked, report, blindness=assessment.blindness)
 
 
 def _sort_out_failures(

@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from postroom.verify.coverage.model import FileLines
+from postroom.verify.evidence import blindness
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
 from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.comparison import Comparison
@@ -97,10 +98,15 @@ class Assessment:
         """Whether setup has failed on one of the other trees that were checked so far."""
         return any(result.is_setup_error for result in self._seen.latest.values())
 
-    @cached_property
-    def changed_code(self) -> set[str]:
-        """The changed files that are no tests. Empty if only comments, types or documentation have changed."""
-        return set(self._changes.code) if self._facts.has_fix else set()
+    @property
+    def blindness(self) -> str:
+        """Why the pass of a recipe that is in doubt means nothing, as a clause, or else ""."""
+        return blindness.find(self._seen)
+
+    @property
+    def ignored_failures(self) -> list[str]:
+        """The tests that fail only on the change, although their check exits with 0."""
+        return [test for comparison in self._comparisons for test in blindness.list_ignored_failures(comparison)]
 
     def verdict(self) -> list[Finding]:
         """Return the findings that decide whether the commit passes. For a failure, these are all that there are."""
@@ -185,6 +191,8 @@ class Assessment:
         if not (self._is_compared and self._head.results):
             return self._check_findings
         findings = [*self._check_findings, *self._about_tests(), *about_lines(self._lines), *self._unseen]
+        if self.blindness:  # the user may have chosen to run only linters
+            findings.append(Finding.about("uncovered", blindness.list_changed_sources(self._facts)))
         return findings + about_leftovers(self._seen, findings)
 
     @cached_property

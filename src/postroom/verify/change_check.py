@@ -11,6 +11,7 @@ from postroom.verify.assessment import Assessment
 from postroom.verify.coverage.lines import list_instruments
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.facts import ChangeToCheck as ChangeToCheck
+from postroom.verify.evidence.facts import Doubt
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.executor import Instruments
@@ -30,6 +31,7 @@ class CheckedChange:
     verification: Verification
     compare: bool = True
     """Whether any other tree is checked."""
+    doubt: Doubt = None
     _seen: Observations | None = field(default=None, init=False)
 
     def judge(self) -> Assessment:
@@ -42,7 +44,8 @@ class CheckedChange:
 
     def _follow_plan(self, *, wants_evidence: bool) -> Assessment:
         if not self._seen:
-            self._seen = Observations(read_facts(self.verifier, self.change, self.verification, compare=self.compare))
+            facts = read_facts(self.verifier, self.change, self.verification, compare=self.compare)
+            self._seen = Observations(replace(facts, doubt=self.doubt))
         while run := next_run(self._seen, wants_evidence=wants_evidence):
             self._seen = self._seen.after(perform(run, self.verifier, self._seen.facts))
         return Assessment(self._seen, self.verifier.sanitize)

@@ -23,6 +23,7 @@ class Tree(StrEnum):
     SAMPLE = "some tests of the base"
     WITHOUT_FIX = "the code without the fix (new tests should fail)"
     CONTROL = "the change, with only the changed test files"
+    BROKEN = "deliberately broken code"
 
 
 REASONS = {
@@ -36,6 +37,7 @@ REASONS = {
     Tree.SAMPLE: "to find lost and skipped tests",
     Tree.WITHOUT_FIX: "to see whether the new tests need the fix",
     Tree.CONTROL: "to rule out that they have failed only for lack of the other tests",
+    Tree.BROKEN: "to see whether the checks can fail at all",
 }
 
 
@@ -49,6 +51,8 @@ class Run:
     """For the checks that run single test functions, and list the others."""
     crashes: Mapping[str, Sequence[tuple[int, bytes]]] = field(default_factory=dict)
     """By file, the offsets at which code is inserted, and that code."""
+    broken: Sequence[str] = ()
+    """The files that fail as soon as they are loaded."""
 
 
 class FinishedRun(NamedTuple):

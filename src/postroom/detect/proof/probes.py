@@ -8,12 +8,13 @@ from random import Random
 from typing import NamedTuple
 
 from postroom.core.checks import Check
-from postroom.detect import mutation
 from postroom.detect.model import TrialVerdict
 from postroom.detect.proof.account import list_names
 from postroom.detect.proof.base import has_failed, tally_of
 from postroom.detect.steps import TrialSteps
+from postroom.git.edits import commit_edited
 from postroom.sandbox.model import Interrupted
+from postroom.verify import mutation
 from postroom.verify.evidence.imports import Imports
 from postroom.verify.executor import Enclosure
 from postroom.verify.model import CheckResult
@@ -164,7 +165,7 @@ class Probes:
         return self._observe(self._steps.commit, paths, test_files, lambda: mutation.broken(root, paths, edit))
 
     def _run_after_setup(self, edit: mutation.Edit, paths: Sequence[str], test_files: Sequence[str]) -> _BrokenRun:
-        commit = mutation.commit_broken(self._steps.git, self._steps.commit, paths, edit)
+        commit = commit_edited(self._steps.git, self._steps.commit, paths, edit)
         return self._observe(commit, paths, test_files, nullcontext)._replace(had_own_setup=True)
 
     def _observe(self, commit: str, paths: Sequence[str], test_files: Sequence[str], around: Enclosure) -> _BrokenRun:

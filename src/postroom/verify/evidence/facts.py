@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import PurePosixPath
+from typing import Literal
 
 from postroom.verify.coverage.diff import FileDiff
 from postroom.verify.coverage.sources import Source
@@ -18,6 +19,9 @@ from postroom.verify.model import Verification
 from postroom.verify.recipe import Recipe, covers, scripts_of
 from postroom.verify.setups import is_test_module
 from postroom.verify.testing.model import SuiteReport
+
+Doubt = Literal["guessed", "written"] | None
+"""Where a recipe comes from that has to show that it can fail. A written one has to only if source has changed."""
 
 
 @dataclass(frozen=True)
@@ -42,6 +46,7 @@ class Facts:
     has_fix: bool
     compare: bool = True
     """Whether any other tree is checked."""
+    doubt: Doubt = None
     sources: Sequence[Source] = ()
     """The files whose lines are accounted for, without any measurement."""
     renames: Sequence[FileDiff] = ()

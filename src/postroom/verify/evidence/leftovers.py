@@ -19,7 +19,7 @@ _EXPLANATIONS: dict[Tree, set[Kind]] = {
     Tree.WITHOUT_FIX: {"fails_without_fix", "unloaded_without_fix", "new_tests_unobserved", "flaky"},
     Tree.CONTROL: {"new_tests_unobserved"},
 }
-"""A sample needs none: if it has failed, the whole base has run."""
+"""A sample needs none: if it has failed, the whole base has run. Broken code is meant to fail."""
 _UNOBSERVED: dict[Tree, Kind] = {
     Tree.BASE: "base_unobserved",
     Tree.OLD_TESTS: "old_tests_unobserved",
@@ -39,7 +39,7 @@ def about_leftovers(seen: Observations, findings: Sequence[Finding]) -> list[Fin
 
     for (tree, name), result in seen.latest.items():
         kinds = {finding.kind for finding in findings if finding.check in (name, "")}
-        if tree is Tree.SAMPLE or kinds & _EXPLANATIONS[tree] or not _is_unusual(result, tree, name, seen):
+        if tree not in _EXPLANATIONS or kinds & _EXPLANATIONS[tree] or not _is_unusual(result, tree, name, seen):
             continue
         tally = facts.count(result.report) if result.report else None
         finding = Finding(

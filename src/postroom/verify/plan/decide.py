@@ -7,6 +7,7 @@ so the code after a `yield` can use that run's results. docs/reference/evidence.
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from postroom.verify.evidence import blindness
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.evidence.tally import Tally
@@ -41,6 +42,7 @@ def _list_runs(seen: Observations, *, wants_evidence: bool) -> Iterator[Run]:
         yield from _compare_with_base(seen)
     yield from _try_without_fix(seen)
     yield from _compare_with_base(seen)
+    yield from blindness.list_runs(seen)
 
 
 def _explain_failures(seen: Observations) -> Iterator[Run]:

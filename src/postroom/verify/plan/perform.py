@@ -19,6 +19,7 @@ from postroom.verify.evidence.submodule_findings import about_submodules
 from postroom.verify.executor import FULL_DISK
 from postroom.verify.hangs import hang_limit_s
 from postroom.verify.model import CheckResult, Verification
+from postroom.verify.mutation import failing_line
 from postroom.verify.runs import FinishedRun, Run, Tree
 from postroom.verify.verifier import Verifier
 
@@ -70,6 +71,9 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
     if run.tree is Tree.CONTROL:
         return verifier.verify_twice(commit, name=run.tree, only=run.only).results
 
+    if run.tree is Tree.BROKEN:  # the exit code is what this is about
+        return verifier.verify(commit, name=run.tree, only=run.only).results
+
     results = facts.head.results
     verifier = verifier.past_failed_tests({name: results[name] for name, files in run.only.items() if not files})
     if run.tree in (Tree.COVERAGE, Tree.COVERAGE_OF_FILES):
@@ -99,6 +103,8 @@ def _commit_for(run: Run, facts: Facts) -> str:
             return changes.with_old_tests()
         case Tree.CRASHES:
             return commit_edited(changes.git, changes.head, list(run.crashes), plant)
+        case Tree.BROKEN:
+            return commit_edited(changes.git, changes.head, run.broken, failing_line)
     return changes.head
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.detect import mutation
+from postroom.verify import mutation
 
 
 @pytest.mark.parametrize(

@@ -5,20 +5,12 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
-from tempfile import TemporaryDirectory
 
 from postroom.core.untrusted import UntrustedFolder
-from postroom.git.edits import commit_with
-from postroom.git.listings import Listings
-from postroom.git.objects import read_blobs
-from postroom.git.repository import Git
 from postroom.verify.setups import is_manifest
 
 Edit = Callable[[str, bytes], bytes]
 """Gets a file's path and content, and returns the broken content."""
-TREE = "deliberately broken code"
-"""The name of the mutated tree in progress messages."""
-MAX_BYTES = 16 * 1024 * 1024
 _PRODUCT = "9973 * 9967"
 MARKER = str(9973 * 9967)
 """Only running a broken file prints this. A linter can quote the line, but does not multiply."""
@@ -92,20 +84,6 @@ def broken(folder: Path, paths: Sequence[str], edit: Edit) -> Iterator[None]:
     yield
     for path in filter(checkout.is_file, originals):
         checkout.rewrite(path, originals[path])
-
-
-def commit_broken(git: Git, commit: str, paths: Sequence[str], edit: Edit) -> str:
-    """Return a child of a commit in which files are edited. No branch has it, and links are skipped."""
-    entries = Listings(git).entries(commit)
-    files = [path for path in paths if entries[path].mode.startswith("100")]
-    with TemporaryDirectory() as scratch:
-        copies = [Path(scratch, str(number)) for number in range(len(files))]
-        contents = read_blobs(git, [entries[path].id for path in files], limit=MAX_BYTES)
-        for copy, path, content in zip(copies, files, contents, strict=True):
-            copy.write_bytes(edit(path, content))
-        blobs = git("hash-object", "-w", "--no-filters", "--stdin-paths", stdin="\n".join(map(str, copies))).split()
-    edited = {path: f"{entries[path].mode} {blob}" for path, blob in zip(files, blobs, strict=True)}
-    return commit_with(git, commit, edited, "Break files")
 
 
 def failing_line(path: str, content: bytes) -> bytes:
