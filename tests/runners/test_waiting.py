@@ -4,7 +4,7 @@ import pytest
 
 from engines import on_sqlite
 from postroom.runners.model import StartDecision
-from postroom.verify import early_tests, results, workspace_caches
+from postroom.verify import base_cache, early_tests, results
 from requirements import require
 from runners.repositories import sh
 from verify.cart import FIX, PYTEST, add_cart, add_test
@@ -47,7 +47,7 @@ async def test_a_review_of_a_passing_change_needs_no_whole_base(rig):
 
 async def test_a_follow_up_to_the_docs_has_one_setup_and_one_whole_run(rig, monkeypatch):
     monkeypatch.setattr(results, "KEEP_FAILURE_S", 0)
-    monkeypatch.setattr(workspace_caches, "COLD_CACHE_BYTES", -1)
+    monkeypatch.setattr(base_cache, "COLD_CACHE_BYTES", -1)
     sh(rig.shop, add_test("test_old", "assert False", "test_tax.py") + "git commit -am old")
     await rig.configure("echo More >> README.md", setup="cat .gitignore", check=PYTEST, **AS_INIT_WRITES)
     await rig.finish(await rig.create(subject="docs"))

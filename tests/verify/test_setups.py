@@ -6,7 +6,7 @@ from postroom.git.listings import Listings
 from postroom.git.repository import Git
 from postroom.verify.project import Project
 from postroom.verify.recipe import Recipe
-from postroom.verify.setups import runs_only_package_managers, setup_holds
+from postroom.verify.setups import reason_to_repeat, runs_only_package_managers
 from runners.repositories import sh
 
 FILES = """
@@ -17,6 +17,10 @@ echo 'cd tests; test -e test_slow.py && echo slow' > install
 touch src/flags requirements.txt
 """
 COMMIT = "git add -A; git commit --allow-empty -qm change; git rev-parse HEAD"
+
+
+def setup_holds(recipe, listings, **arguments):
+    return not reason_to_repeat(recipe, listings, **arguments)
 
 
 @pytest.mark.parametrize(

@@ -127,7 +127,7 @@ class TrialSteps:
         self.workspace = TrialWorkspace(
             scratch, self.isolation, base=self.commit, credentials=environment.fetch_variables
         )
-        self.workspace.caches.has_backup = request.is_quarantined  # only `postroom verify` goes on in this workspace
+        self.workspace.backs_up_caches = request.is_quarantined  # only `postroom verify` goes on in this workspace
         self.root = Folder(self.workspace.area.root, self.workspace.area.root, shutil.which)
         """The files of the base, after `check_out`."""
         self.notes: list[str] = []

@@ -24,8 +24,8 @@ class TrialWorkspace(CheckWorkspace):
         if self._keeps_files:
             self.is_set_up = True
             return
-        if commit != self._base and not self.caches.has_backup:  # broken code must not stay in them
-            self.caches.has_backup = True
+        if commit != self._base and not self.backs_up_caches:  # broken code must not stay in them
+            self.backs_up_caches = True
             self._save_caches()
         super().checkout(commit, recipe, is_narrowed=is_narrowed)
 

@@ -10,6 +10,9 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.verify import inventory
 from postroom.verify.inventory import Inventory
 
+COLD_CACHE_BYTES = 10 * 1024 * 1024
+"""If a change has added so much to the caches, it pays to let the base fill them."""
+
 
 class BaseCache:
     """The cache `folders` below `root`, with a backup in `store`, which no command can reach."""
@@ -23,17 +26,27 @@ class BaseCache:
         """The stamps that the entries below `root` have while they equal their backup."""
         with suppress(OSError, ValueError), self._store.open("stamps.json") as file:
             self._saved = json.load(file)
-        self.discarded_bytes = 0
-        """The size of the files that `restore` has deleted. One that it puts back, such as an index, does not count."""
+        self._cold_marker = store.with_name("caches-are-cold")
+        self._last_base_file = store.with_name("last-checked-base")
 
-    def save(self) -> int:
-        """Update the backup, and return the new files' size. Only the base's code may have run since `restore`."""
+    def wants_base_check(self, commit: str, *, starts_cold: bool) -> bool:
+        """Return whether the base's checks should fill the caches. That is true only once for a commit."""
+        last_base = self._last_base_file.read_text() if self._last_base_file.exists() else ""
+        if not (self._cold_marker.exists() or (starts_cold and not last_base)):
+            return False
+        self._store.make_folder("")
+        self._cold_marker.unlink(missing_ok=True)
+        self._last_base_file.write_text(commit)
+        return commit != last_base
+
+    def save(self) -> None:
+        """Update the backup. Only the base's code may have run since `restore`."""
         current = self._take_inventory()
         if current == self._saved:
-            return 0
+            return
         self._store.delete("stamps.json")  # an interrupted backup must not be used
         if not self._saved:
-            self._backup.delete("")
+            self._store.delete("")
         for path, stamp in self._saved.items():
             if current.get(path) != stamp:
                 self._backup.delete(path)
@@ -45,22 +58,29 @@ class BaseCache:
         uncopied = {path for path in others if not _copy(self._root, self._backup, path)}
         self._saved = {path: stamp for path, stamp in current.items() if path not in uncopied}
         self._write_stamps()
-        return sum(status.st_size for status in added.values())
+        if sum(status.st_size for status in added.values()) > COLD_CACHE_BYTES:
+            self._cold_marker.unlink(missing_ok=True)
 
     def differences(self) -> Inventory:
         """Return the entries that differ from the backup. The stamp of a deleted one is ""."""
         current = dict.fromkeys(self._usable(), "") | self._take_inventory()
         return {path: stamp for path, stamp in current.items() if stamp != self._saved.get(path)}
 
-    def restore(self, keep: Inventory) -> bool:
-        """Undo all changes, except for the earlier `differences` in `keep`. Return whether those are intact."""
+    def restore(self, keep: Inventory, aside: UntrustedFolder | None = None) -> bool:
+        """Undo all changes, except for the earlier `differences` in `keep`. Return whether those are intact.
+
+        With `aside`, the changed entries are moved there, for `bring_back`.
+        """
         wanted = self._usable() | keep
         current = self._take_inventory()
         unwanted = [path for path, stamp in current.items() if wanted.get(path) != stamp]
         new = self._root.stat_all(path for path in unwanted if path not in self._saved)
-        self.discarded_bytes += sum(status.st_size for status in new.values())
+        if sum(status.st_size for status in new.values()) > COLD_CACHE_BYTES:
+            self._cold_marker.touch()
         for path in unwanted:
             self._unlock_parent(path)
+            if aside:
+                move(self._root, aside, path)
             self._root.delete(path)
         if unwanted:
             current = self._take_inventory()
@@ -73,6 +93,12 @@ class BaseCache:
         if missing:
             self._write_stamps()
         return all(current.get(path, "") == stamp for path, stamp in keep.items())
+
+    def bring_back(self, paths: Collection[str], aside: UntrustedFolder) -> None:
+        for path in sorted(paths):
+            self._unlock_parent(path)
+            move(aside, self._root, path)
+        aside.delete("")
 
     def _unlock_parent(self, path: str) -> None:
         """Make a path's folder writable. Those of Go's module cache are not."""
@@ -96,6 +122,14 @@ class BaseCache:
 
     def _write_stamps(self) -> None:
         self._store.write("stamps.json", json.dumps(self._saved).encode())
+
+
+def move(source: UntrustedFolder, target: UntrustedFolder, path: str) -> None:
+    """Move an entry, if it exists."""
+    if source.is_dir(path):
+        source.grant_access(path, stat.S_IRWXU)  # a read-only folder cannot get another parent
+    if source.stat(path):
+        source.move_to(target, path)
 
 
 def _copy(source: UntrustedFolder, target: UntrustedFolder, path: str) -> bool:

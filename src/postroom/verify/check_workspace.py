@@ -20,26 +20,29 @@ from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
 from postroom.verify import caches, environments, inventory
+from postroom.verify.base_cache import BaseCache, move
 from postroom.verify.conditions import conditions_of, versions_of
-from postroom.verify.inputs import ReadWatcher
+from postroom.verify.inputs import GIT, ReadWatcher
 from postroom.verify.inventory import Inventory
 from postroom.verify.recipe import Recipe
 from postroom.verify.results import digest
 from postroom.verify.setup_record import SetupRecord
-from postroom.verify.setups import differs_in_unread_tests, runs_only_package_managers
-from postroom.verify.shelf import Shelf
-from postroom.verify.workspace_caches import WorkspaceCaches
+from postroom.verify.setups import reason_to_repeat, runs_only_package_managers
 
 HOME = "home"
+_SETUP_FOLDERS = ("checkout", "environments", "indexes", "downloads", HOME)
 
 
 class CheckWorkspace:
     """A clean checkout that keeps the work of setup, and the base's caches, from one commit to the next.
 
     Everything is in `folder`, which one process uses at a time. The isolation's home is `HOME` there.
+    One earlier setup waits on a shelf that no command can reach, so that the base and a change can alternate.
     """
 
     is_clean = True
+    backs_up_caches = True
+    """A workspace that sees only the base can do without the backup, which takes longer than many setups."""
 
     def __init__(
         self,
@@ -70,16 +73,15 @@ class CheckWorkspace:
         self._environments = UntrustedFolder(folder / "environments")
         self._movable: list[str] = []
         self._state_file = folder / "state.json"
-        self._shelf = Shelf(folder, ["checkout", "environments", "indexes", HOME])
-        self._shelved_state_file = self._shelf.folder / "state.json"
+        self._shelf = folder / "shelf"
+        self._setup_reason = ""
         self._needs_new_setup = False
         self._keeps_setup = False
         self._set_up_for = ""
-        self.caches = WorkspaceCaches(folder, home=self._home, checkout=self._files)
         self._clone = Clone(source=self._source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._git = self._clone.indexed
         self._index = self._clone.index
-        self._state = SetupRecord(commit="", setup="", objects=[])
+        self._state = SetupRecord(commit="", ran_on="", setup="", objects=[])
         self.is_set_up = False
         self._reads: ReadWatcher | None = None
         self._listings = Listings(self._source)
@@ -109,50 +111,59 @@ class CheckWorkspace:
         self._movable = environments.list_movable(recipe, self._isolation.config)
         setup = digest(recipe.setups, self._movable, conditions_of(self._isolation), self.tags, *versions)
         self._home.root.mkdir(0o700, parents=True, exist_ok=True)
-        may_reuse = not self._needs_new_setup
-        self._needs_new_setup = False
-        state = SetupRecord.load(self._state_file)
-        set_up_for = commit if self.has_own_setup(commit) else ""
-        self._set_up_for = ""
-        self._state_file.unlink(missing_ok=True)
-        if may_reuse and not (self._keeps_setup or self._holds(state, setup, commit, recipe, is_narrowed)):
-            shelved = SetupRecord.load(self._shelved_state_file)
-            may_reuse = not set_up_for and self._holds(shelved, setup, commit, recipe, is_narrowed)
-            if may_reuse:
-                self._shelved_state_file.unlink()
-                self._shelf.swap(self._cache_paths(commit))
-                if state:
-                    state.save(self._shelved_state_file)
-                state = shelved
-        if may_reuse and state:
-            keeps_installs = is_narrowed and self._only_swaps_tests(state, commit, recipe)
-            self._state = state
-            state.holds_for = (state.holds_for or state.commit) if is_narrowed else commit
-            with suppress(OSError, ValueError):  # then nothing there can be relied on
-                if self._index.exists() and self._switch(commit, recipe, keeps_installs=keeps_installs):
-                    self._store()
-                    self._set_up_for = set_up_for
-                    self.is_set_up = True
-                    return
-            state = None
-        self._make_room(state, commit)
-        self._start_afresh(commit, setup)
-        if not recipe.setups:
-            self.end_setup(has_passed=True)
-        self.is_set_up = not recipe.setups
 
-    def begin_setup(self) -> None:
+        def find_reason(state: SetupRecord) -> str:
+            if state.setup != setup:
+                return "its commands, its variables, the git tags or the machine's tools have changed"
+            if state.quarantine and state.quarantine != self._quarantine_of(commit):
+                return "it has run the code of another branch"
+            if self._keeps_setup:
+                return ""
+            return reason_to_repeat(
+                recipe, self._listings, old=state.ran_on, new=commit, read=state.read, is_narrowed=is_narrowed
+            )
+
+        state = self._load(self._folder)
+        self._state_file.unlink(missing_ok=True)
+        reason = find_reason(state) if state else ""
+        if self._needs_new_setup:
+            reason = reason or "this result must not rely on an earlier one"
+        elif (reason or not state) and not self.has_own_setup(commit):
+            shelved = self._load(self._shelf)
+            if shelved and not find_reason(shelved):
+                self._swap(state, shelved, commit)
+                state = shelved
+                reason = ""
+        self._needs_new_setup = False
+
+        if state and not reason:
+            self._state = state
+            try:
+                reason = self._switch(commit)
+            except OSError as error:
+                reason = f"the workspace is damaged ({error})"
+        elif state and state.setup == setup and self._deserves_shelf(state, commit, is_narrowed):
+            move_to_trash(self._shelf)
+            self._swap(state, None, commit)
+        self._setup_reason = reason if state else ""
+        self.is_set_up = bool(state) and not reason
+        if not self.is_set_up:
+            self._start_afresh(commit, setup)
+            if not recipe.setups:
+                self.end_setup(has_passed=True)
+                self.is_set_up = True
+
+    def begin_setup(self) -> str:
         self._state.quarantine = self._quarantine_of(self._state.commit)
-        self._state.is_of_base = self._is_on_base()
         # Git reads every file that is as new as its index, as in `git describe --dirty`. The checks get a new index.
         later = time.time() + 1
         os.utime(self._clone.git_dir / "index", (later, later), follow_symlinks=False)
         self._reads = ReadWatcher(self._root, self.tracked, git_dir=self._clone.git_dir)
+        return self._setup_reason
 
     def end_setup(self, *, has_passed: bool) -> None:
         state = self._state
         state.read = self._reads.finish() if self._reads else []
-        state.read_directly = self._reads.list_direct_reads() if self._reads else []
         self._reads = None
         self._move_environments()
         before = state.files
@@ -164,7 +175,7 @@ class CheckWorkspace:
         if self._is_on_base():
             self._save_caches()
         else:
-            state.cached = self.caches.differences(self.tracked)
+            state.cached = self._open_caches(state.commit).differences()
         if has_passed:
             self._store()
             self._set_up_for = state.commit
@@ -190,7 +201,7 @@ class CheckWorkspace:
     def has_setup_read(self, paths: Collection[str]) -> bool:
         """Return whether the last setup may have read one of these files, as one does that installs the project."""
         read = self._state.read
-        return read is None or not set(paths).isdisjoint(read)
+        return read is None or not {GIT, *paths}.isdisjoint(read)
 
     def list_modified(self) -> list[str]:
         """Return the tracked files whose content differs from the commit's now."""
@@ -199,7 +210,7 @@ class CheckWorkspace:
     def wants_base_check(self, commit: str) -> bool:
         # Go fills its cache in the check, not in setup, and would compile everything again for each tree.
         starts_cold = self._isolation.has_own_home and "go.mod" in self._listings.files(commit)
-        return self.caches.wants_base_check(commit, starts_cold=starts_cold)
+        return self._open_caches(commit).wants_base_check(commit, starts_cold=starts_cold)
 
     def needs_own_setup(self, commit: str, recipe: Recipe) -> bool:
         return not runs_only_package_managers(recipe, self._listings, commit)
@@ -223,93 +234,97 @@ class CheckWorkspace:
         delete(self._folder)
         return True
 
-    def _holds(self, state: SetupRecord | None, setup: str, commit: str, recipe: Recipe, is_narrowed: bool) -> bool:
-        """Return whether a commit may use an earlier setup."""
-        if not state or state.setup != setup:
-            return False
-        if state.quarantine and state.quarantine != self._quarantine_of(commit):
-            return False
-        return state.holds(commit, recipe, self._listings, is_narrowed=is_narrowed)
+    def _load(self, folder: Path) -> SetupRecord | None:
+        state = SetupRecord.load(folder / self._state_file.name)
+        try:
+            if state:
+                self._listings.entries(state.ran_on)
+                self._listings.entries(state.commit)
+        except GitError:  # git has pruned the commit
+            return None
+        return state
 
-    def _make_room(self, state: SetupRecord | None, commit: str) -> None:
-        """Remove all but the caches. The present setup goes on the shelf, where that of the base comes first."""
-        is_for_base = self._source.contains(self._base, commit)
-        if is_for_base:
-            self._shelf.clear()
-        if state and state.is_of_base:
-            is_kept = not is_for_base
-        else:
-            shelved = SetupRecord.load(self._shelved_state_file)
-            is_kept = not (shelved and shelved.is_of_base)
-        if state and is_kept:
-            self._shelf.put(self._cache_paths(commit))
-            state.save(self._shelved_state_file)
-        else:
-            self._shelf.discard(self._cache_paths(commit))
-        self._home.root.mkdir(0o700, exist_ok=True)
+    def _deserves_shelf(self, state: SetupRecord, commit: str, is_narrowed: bool) -> bool:
+        """A comparison soon returns to the present setup. A new change will need the one that is nearer to the base."""
+        changed = self._listings.changed
+        if not changed(state.ran_on, commit):
+            return False
+        shelved = self._load(self._shelf)
+        if not shelved or shelved.setup != state.setup or is_narrowed or self._source.contains(self._base, commit):
+            return True
+        return len(changed(self._base, state.ran_on)) < len(changed(self._base, shelved.ran_on))
+
+    def _swap(self, present: SetupRecord | None, shelved: SetupRecord | None, commit: str) -> None:
+        """Exchange the files with those on the shelf. The caches stay, but each setup takes its downloads along."""
+        self._set_up_for = ""
+        workspace = UntrustedFolder(self._folder)
+        downloads = UntrustedFolder(self._folder / "downloads")
+        cache = self._open_caches(commit)
+        is_intact = cache.restore(present.cached if present else {})
+        if present and present.cached:
+            cache.restore({}, aside=downloads)
+        taken = self._folder / "old"
+        move_to_trash(taken)
+        with suppress(FileNotFoundError):
+            self._shelf.rename(taken)
+        for path in _SETUP_FOLDERS:
+            move(workspace, UntrustedFolder(self._shelf), path)
+            move(UntrustedFolder(taken), workspace, path)
+        for path in self._cache_paths(commit):
+            move(UntrustedFolder(self._shelf), workspace, path)
+        if present and is_intact:
+            present.save(self._shelf / self._state_file.name)
+        if shelved and shelved.cached:
+            cache.bring_back(shelved.cached, downloads)
+            shelved.cached = cache.differences()
+
+    def _open_caches(self, commit: str) -> BaseCache:
+        folders = self._cache_paths(commit) if self.backs_up_caches else []
+        return BaseCache(UntrustedFolder(self._folder), folders, store=self._folder / "caches")
 
     def _cache_paths(self, commit: str) -> list[str]:
         in_checkout = caches.in_checkout(self._listings.files(commit))
         paths = [f"{HOME}/{path}" for path in caches.IN_HOME]
         return paths + [f"checkout/{self._root.name}/{path}" for path in in_checkout]
 
-    def _only_swaps_tests(self, state: SetupRecord, commit: str, recipe: Recipe) -> bool:
-        """Return whether this process has just checked the same code. The base must meet nothing of a change."""
-        if state.commit != self._state.commit or self._source.contains(self._base, commit):
-            return False
-        return differs_in_unread_tests(recipe, self._listings, old=state.commit, new=commit, read=())
-
-    def _switch(self, commit: str, recipe: Recipe, *, keeps_installs: bool) -> bool:
-        """Bring the files to another commit, and keep setup's work. Return False if that is damaged or in the way.
-
-        With `keeps_installs`, what the checks have downloaded or installed stays until the next switch without it.
-        """
+    def _switch(self, commit: str) -> str:
+        """Bring the files to another commit, and keep only setup's work. Return why that is impossible, or ""."""
         state = self._state
         changes = self._listings.changed(state.commit, commit)
         old = self._listings.files(state.commit)
         new = self._listings.files(commit)
+        if not self._index.exists():
+            return "the workspace is damaged"
+        if (
+            caches.in_checkout(old) != caches.in_checkout(new)
+            or self._listings.changes_submodule(state.commit, commit)
+            or any(path.endswith(".gitattributes") for path in changes)
+        ):
+            return "the commit needs a new checkout"
         old_folders = inventory.parents(old)
-        new_folders = inventory.parents(new)
-        kept = caches.in_checkout(old)
-        if kept != caches.in_checkout(new):
-            return False
-        if keeps_installs:
-            kept |= environments.list_made_by_checks(recipe) - state.files.keys()
-        elif self._sweep(self._environments, state.environments, ()):
-            return False
-        lost = self._sweep(self._files, state.files, kept)
-        if self._sweep(self._home, state.home, caches.IN_HOME):
-            return False
-        if not (keeps_installs or self.caches.restore(new, keep=state.cached)):
-            return False
-        touched = lost | changes
-        as_committed = (old | old_folders).difference(state.written)
-        made_by_setup = state.files.keys() - as_committed
-        if made_by_setup & (touched | (new_folders - old_folders)):
-            return False
-        if self._listings.changes_submodule(state.commit, commit):
-            return False
-        if any(path.endswith(".gitattributes") for path in changes):
-            return False
+        outdated = changes | (old_folders ^ inventory.parents(new))
+        made_by_setup = state.files.keys() - (old | old_folders).difference(state.written)
+        state.files = {path: stamp for path, stamp in state.files.items() if path not in outdated}
+        touched = outdated | self._sweep(self._files, state.files, caches.in_checkout(new))
+        lost = touched & made_by_setup
+        lost |= self._sweep(self._environments, state.environments, ())
+        lost |= self._sweep(self._home, state.home, caches.IN_HOME)
+        if lost:
+            return f"a check or the commit has changed its {min(lost)!r}"
+        if not self._open_caches(commit).restore(state.cached):
+            return "a check has changed its downloads"
 
-        for path in changes & old:
-            self._files.delete(path)
-        for path in sorted((old_folders - new_folders) - lost, reverse=True):
-            if self._files.entries(path):  # setup has put something there
-                return False
-            self._files.delete(path)
         if changes:
             self._git("read-tree", "--reset", commit)
         if wanted := touched & new:
             self._git("checkout-index", "--index", "-z", "--stdin", stdin="\0".join(wanted))
             self._clone.settle()
-        for path in touched | (old_folders - new_folders):
-            state.files.pop(path, None)
-        state.files |= {path: self._stamp(path) for path in wanted | inventory.parents(wanted)}
+        state.files |= {path: inventory.stamp_of(self._files, path) for path in wanted | inventory.parents(wanted)}
         state.commit = commit
         caches.forget_own_artifacts(self._files, self._home, new)
         self._write_git_directory(commit)
-        return True
+        self._store()
+        return ""
 
     def _sweep(self, root: UntrustedFolder, expected: Inventory, cache_folders: Collection[str]) -> set[str]:
         """Remove what commands have written. Return the expected paths that are gone, and that somebody would miss."""
@@ -320,20 +335,24 @@ class CheckWorkspace:
 
     def _start_afresh(self, commit: str, setup: str) -> None:
         """Start from nothing but the caches: installing over an old environment would keep a removed package."""
+        self._set_up_for = ""
         self._state.moved = []
-        self._index.parent.mkdir(parents=True)
+        for folder in (self._environments.root, self._index.parent, self._folder / "downloads"):
+            move_to_trash(folder)
+        self._index.parent.mkdir()
+        self._home.root.mkdir(0o700, exist_ok=True)
         self._files.make_folder("")
         tracked = self._listings.files(commit)
-        inventory.sweep(self._files, {}, caches.in_checkout(tracked))
-        inventory.sweep(self._home, {}, caches.IN_HOME)
-        self.caches.restore(tracked, keep={})
+        self._sweep(self._files, {}, caches.in_checkout(tracked))
+        self._sweep(self._home, {}, caches.IN_HOME)
+        self._open_caches(commit).restore({})
         self._clone.check_out(commit)
         caches.forget_own_artifacts(self._files, self._home, tracked)
         self._write_git_directory(commit)
         inner = submodules.populate(self._clone, base=self._base, warnings=[], credentials=self._credentials)
         copy_files(self._source.folder, self._root, self._copied, [])
         objects = [str(submodule.source.git_dir / "objects") for submodule in inner]
-        self._state = SetupRecord(commit=commit, setup=setup, objects=objects)
+        self._state = SetupRecord(commit=commit, ran_on=commit, setup=setup, objects=objects)
         self._state.files = self._take_inventory()
 
     def _move_environments(self) -> None:
@@ -354,7 +373,7 @@ class CheckWorkspace:
         return str(quarantine) if quarantine and not self._source.contains(self._base, commit) else ""
 
     def _save_caches(self) -> None:
-        self.caches.save(self.tracked)
+        self._open_caches(self._state.commit).save()
         self._state.cached = {}
 
     def _write_git_directory(self, commit: str) -> None:
@@ -368,9 +387,6 @@ class CheckWorkspace:
     def _take_inventory(self) -> Inventory:
         stamps = inventory.take(self._files, caches.in_checkout(self.tracked))
         return {path: stamp for path, stamp in stamps.items() if path.partition("/")[0] != ".git"}
-
-    def _stamp(self, path: str) -> str:
-        return inventory.stamp_of(self._files, path)
 
     def _store(self) -> None:
         self._state.save(self._state_file)

@@ -36,11 +36,6 @@ def list_movable(recipe: Recipe, config: SandboxConfig) -> list[str]:
     return sorted({".venv", *(join(setup.directory, ".venv") for setup in recipe.setups)})
 
 
-def list_made_by_checks(recipe: Recipe) -> set[str]:
-    """Return the folders in which tox and nox keep environments of their own."""
-    return {join(check.directory, name) for check in recipe.checks for name in (".tox", ".nox")}
-
-
 def find_foreign(checkout: UntrustedFolder, paths: Iterable[str], tracked: Collection[str]) -> list[str]:
     """Return those of the paths that are virtual environments, and have no file of the project."""
     environments = [path for path in paths if checkout.is_file(f"{path}/pyvenv.cfg")]

@@ -124,7 +124,8 @@ class RecipeExecutor:
 
     def set_up(self, name: str = "") -> list[tuple[Check, CheckResult]]:
         """Run every setup on the files that are checked out, and return those that fail."""
-        self.workspace.begin_setup()
+        if reason := self.workspace.begin_setup():
+            self.shell.log.announce(self.sanitize(f"running setup again, since {reason}"))
         failed = []
         for setup in self.recipe.setups:
             environment = {**self.shell.isolation.setup_variables, **setup.environment}

@@ -13,6 +13,8 @@ from postroom.verify.inventory import parents
 
 CLOCK_TICK_S = 0.02
 """File times come from a coarse clock."""
+GIT = ".git"
+"""Counts as read if git was asked about the commit."""
 _GIT_FILES = ("index", "objects/info/alternates")
 """Git reads one of these to list or read a commit's files, without touching them in the checkout."""
 _PROBE = "HEAD"
@@ -33,16 +35,11 @@ class ReadWatcher:
         self._has_access_times = bool(_list_accessed(self._git_dir, probe_time))
 
     def finish(self) -> list[str] | None:
-        """Return the paths that were read, with "" for the root. Return None if any file may have been read."""
-        if _list_accessed(self._git_dir, self._git_times):
-            return None
-        return self.list_direct_reads()
-
-    def list_direct_reads(self) -> list[str] | None:
-        """Like `finish`, but without regard to what git may have read in its own store."""
+        """Return the paths that were read, with "" for the root, or None if the file system does not tell."""
         if not self._has_access_times:
             return None
-        return _list_accessed(self._checkout, self._checkout_times)
+        paths = _list_accessed(self._checkout, self._checkout_times)
+        return [*paths, GIT] if _list_accessed(self._git_dir, self._git_times) else paths
 
 
 def _reset_access_times(folder: UntrustedFolder, paths: Collection[str]) -> dict[str, int]:

@@ -34,12 +34,10 @@ def take(root: UntrustedFolder, caches: Collection[str] = (), *, below: str = ""
     return inventory
 
 
-def sweep(
-    root: UntrustedFolder, inventory: Inventory, caches: Collection[str], trash: UntrustedFolder | None = None
-) -> set[str]:
+def sweep(root: UntrustedFolder, inventory: Inventory, caches: Collection[str], trash: UntrustedFolder) -> set[str]:
     """Leave only the caches, and what is as in the inventory. Return the paths of the inventory that are gone.
 
-    Unwanted folders are moved into `trash`, if there is one.
+    Unwanted folders are moved into `trash`.
     """
     kept = set()
     around_caches = parents(caches)
@@ -50,7 +48,7 @@ def sweep(
             if inventory.get(path) == stamp(status):
                 kept.add(path)
             elif not (is_folder and path in around_caches):
-                if trash and is_folder:
+                if is_folder:
                     with suppress(OSError):
                         root.move_to(trash, path)
                 root.delete(path)

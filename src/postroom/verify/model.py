@@ -216,12 +216,13 @@ class VerifierWorkspace(Protocol):
         """Whether the verdict on a commit must not rely on the setup of another tree."""
 
     def has_own_setup(self, commit: str) -> bool:
-        """Whether setup has run from nothing on this commit's tree, and no other has been checked out since."""
+        """Whether setup has run from nothing on this commit's tree, and is still in use."""
 
     def forget_setup(self) -> None:
         """Let setup run again for the next tree."""
 
-    def begin_setup(self) -> None: ...
+    def begin_setup(self) -> str:
+        """Return why an earlier setup does not hold, or "" if there was none."""
 
     def end_setup(self, *, has_passed: bool) -> None: ...
 

@@ -4,9 +4,9 @@ import posixpath
 import re
 from collections.abc import Collection, Iterable
 from fnmatch import translate
-from pathlib import PurePosixPath
 
 from postroom.git.listings import Listings, TreeEntry
+from postroom.verify.inputs import GIT
 from postroom.verify.inventory import parents
 from postroom.verify.recipe import Recipe, is_test
 from postroom.verify.shell_syntax import find_programs, program_name
@@ -35,49 +35,62 @@ _FETCHED_MANAGER = re.compile(r"\bnpx -y @?(pnpm|yarn|bun)(pkg/cli-dist)?(@\S+)?
 _PYTHON_MODULE = re.compile(r"\S*python[\d.]* +-m +")
 _RUNS_PROGRAM = re.compile(
     r" (run|run-script|exec|dlx|generate) |\b(?<!install )(npm|pnpm|yarn|bun|pdm|composer) +(?!(ci|i|install|sync)\b)\w"
+    r"|git\+file:"
 )
 _BUILD_SCRIPT = re.compile(r"(.*/)?(setup\.py|(\w+_)?build\.py|build\.rs|binding\.gyp|extconf\.rb|\.pnpmfile\.\w+)")
 _INSTALL_HOOK = r'"((pre|post)?(install|prepare)|prepublish|(pre|post)-[a-z-]+-(cmd|dump|install))" *:'
 """Package managers run the project's build scripts, and these hooks of npm and Composer."""
+_DESCRIPTION = re.compile(r"(README|CHANGELOG|CHANGES|HISTORY)\.(md|rst|txt)")
+"""Package managers copy these into the package's metadata."""
 _DATA_SUFFIXES = (".md", ".rst", ".txt", ".toml", ".cfg", ".json", ".yaml", ".lock")
 _MAX_SEARCHED_FILES = 1000
 
 
-def setup_holds(recipe: Recipe, listings: Listings, *, old: str, new: str, read: Collection[str] | None) -> bool:
-    """Return whether a setup that ran on the commit `old` would give the same result on `new`.
+def reason_to_repeat(
+    recipe: Recipe, listings: Listings, *, old: str, new: str, read: Collection[str] | None, is_narrowed: bool = False
+) -> str:
+    """Return why a setup that ran on the commit `old` has to run again for `new`, or "" if it still holds.
 
-    `read` has the files that it has read and the folders that it has listed, or is None if that is unknown.
+    `read` is the result of `ReadWatcher.finish`. A run that `is_narrowed` to some tests gives no verdict.
     """
-    if not recipe.setups:
-        return True
-    changed = listings.changed(old, new)
+    changed = listings.changed(old, new) if recipe.setups else set()
     if not changed:
-        return True
-    if read is None or changed.intersection(read):
-        return False
-    if listings.changes_submodule(old, new) or has_manifest(changed, recipe.setup_script):
-        return False
+        return ""
+    is_installer = only_installs(recipe.setup_script)
+    if read is None or (GIT in read and not is_installer):  # package managers ask git for a version, or for names
+        return "it may have read any file"
+    if listings.changes_submodule(old, new):
+        return "a submodule has changed"
 
-    # Asking whether a path exists, or is empty or executable, leaves no trace. So assume that setup has asked.
+    is_plain = runs_only_package_managers(recipe, listings, new)
+    if is_narrowed or (is_plain and not any(is_test_module(path, recipe) for path in read)):
+        changed = {path for path in changed if path in read or not is_test_module(path, recipe)}
     before = listings.entries(old)
     after = listings.entries(new)
-    if parents(before) != parents(after):
-        return False
-    probed = [path for path in changed if _metadata(before.get(path)) != _metadata(after.get(path))]
-    sources = [path for path in probed if not is_test_module(path, recipe)]
-    if sources and _may_look_for(recipe, listings, new, sources):
-        return False
+    if changed or not is_narrowed:
+        for folder in sorted(parents(before) ^ parents(after)):
+            return f"the folder {folder!r} was added or removed"
 
-    return not _may_have_asked(recipe, listings, old, read=read, changed=changed, probed=probed)
-
-
-def differs_in_unread_tests(
-    recipe: Recipe, listings: Listings, *, old: str, new: str, read: Collection[str] | None
-) -> bool:
-    """Return whether two commits differ only in test modules that a setup has not read."""
-    if read is None:
-        return False
-    return all(is_test_module(path, recipe) and path not in read for path in listings.changed(old, new))
+    for path in sorted(changed):
+        folder, name = posixpath.split(path)
+        is_listed = folder in read or GIT in read
+        is_edit = _metadata(before.get(path)) == _metadata(after.get(path))
+        is_description = is_plain and is_edit and _DESCRIPTION.fullmatch(path)
+        if is_description and (is_narrowed or _only_gains_lines(listings, before[path], after[path])):
+            continue
+        if path in read or has_manifest([path], recipe.setup_script):
+            return f"{path!r} has changed"
+        if is_edit:
+            may_notice = is_listed and not is_installer
+        elif is_plain and (is_narrowed or path not in before):
+            may_notice = is_listed or name.startswith((".", "__init__."))
+        else:  # asking whether a path exists, or is empty or executable, leaves no trace
+            may_notice = is_listed or not is_test_module(path, recipe)
+        if may_notice:
+            return f"it may look for {path!r}"
+    if changed and not is_plain and _may_ask_about(changed, recipe.setup_script, listings, old, read):
+        return "its scripts may ask about a changed file"
+    return ""
 
 
 def runs_only_package_managers(recipe: Recipe, listings: Listings, commit: str) -> bool:
@@ -94,49 +107,23 @@ def runs_only_package_managers(recipe: Recipe, listings: Listings, commit: str) 
     return not _may_match(listings, commit, files=packages, patterns=[_INSTALL_HOOK])
 
 
-def _may_look_for(recipe: Recipe, listings: Listings, commit: str, paths: Collection[str]) -> bool:
-    """Return whether setup may ask for one of the paths by convention, without having read or listed its name.
-
-    Any program may. A package manager's conventions end with the files beside a manifest, and with Python's packages.
-    """
-    if not runs_only_package_managers(recipe, listings, commit):
+def _may_ask_about(paths: Collection[str], script: str, listings: Listings, commit: str, read: Collection[str]) -> bool:
+    """Return whether setup's scripts name one of the paths, so that they can ask for its size without reading it."""
+    names = {posixpath.basename(path) for path in paths}
+    if not only_installs(script):  # a program can put a path together
+        names.update(part for path in paths for part in posixpath.splitext(path)[0].split("/"))
+    patterns = [_UNTRACED_QUERY, *(r"(^|\W)" + re.sub(r"[^\w-]", ".", name) + r"(\W|$)" for name in names)]
+    if any(re.search(pattern, script) for pattern in patterns):
         return True
-    package_roots = {""} | {posixpath.dirname(path) for path in listings.files(commit) if is_manifest(path)}
-    for path in paths:
-        folder, name = posixpath.split(path)
-        if folder in package_roots or name.startswith((".", "__init__.")):
-            return True
-    return False
+    programs = [path for path in listings.files(commit).intersection(read) if not path.endswith(_DATA_SUFFIXES)]
+    return _may_match(listings, commit, files=programs, patterns=patterns)
 
 
-def _may_have_asked(
-    recipe: Recipe,
-    listings: Listings,
-    commit: str,
-    *,
-    read: Collection[str],
-    changed: Collection[str],
-    probed: Collection[str],
-) -> bool:
-    """Return whether setup may have asked for the size of a `changed` file, or whether a `probed` one exists.
-
-    There are countless ways to ask, but each needs the path. So it counts if setup can have learned that.
-    """
-    script = recipe.setup_script
-    is_installer = only_installs(script)
-    if any(posixpath.dirname(path) in read for path in (probed if is_installer else changed)):
-        return True
-    in_any_file = [_UNTRACED_QUERY, *(_as_word(PurePosixPath(path).stem) for path in probed)]
-    in_programs = [_as_word(posixpath.basename(path)) for path in changed]
-    if not is_installer:  # a program can put a path together
-        in_programs += [_as_word(part) for path in changed for part in posixpath.splitext(path)[0].split("/")]
-    if any(re.search(pattern, script) for pattern in in_any_file + in_programs):
-        return True
-    files = listings.entries(commit).keys() & read
-    if _may_match(listings, commit, files=files, patterns=in_any_file):
-        return True
-    programs = [file for file in files if not file.endswith(_DATA_SUFFIXES)]
-    return _may_match(listings, commit, files=programs, patterns=set(in_programs))
+def _only_gains_lines(listings: Listings, old: TreeEntry, new: TreeEntry) -> bool:
+    """A build fails on a description that is not UTF-8, or has lost a line at which the build cuts it."""
+    _, removed, *_ = listings.git("diff", "--numstat", old.id, new.id).split()
+    text = listings.git.read("cat-file", "blob", new.id).decode(errors="replace")
+    return removed == "0" and "\N{REPLACEMENT CHARACTER}" not in text
 
 
 def only_installs(script: str) -> bool:
@@ -144,11 +131,6 @@ def only_installs(script: str) -> bool:
     script = _FETCHED_MANAGER.sub(r"\1 ", script)
     programs = map(program_name, find_programs(_PYTHON_MODULE.sub("", script)))
     return all(map(_INSTALLER.fullmatch, programs)) and not _RUNS_PROGRAM.search(script)
-
-
-def _as_word(name: str) -> str:
-    """Return a pattern that both Python and git understand."""
-    return r"(^|\W)" + re.sub(r"[^\w-]", ".", name) + r"(\W|$)"
 
 
 def has_manifest(paths: Iterable[str], command: str) -> bool:

@@ -144,6 +144,8 @@ REMOVED_MODULES = {
     "verify.evidence.base_results": ["verify.evidence.samples"],
     "detect.proof.omitted_steps": ["detect.proof.ci_steps"],
     "detect.proof.imports": ["detect.proof.probes"],
+    "verify.shelf": ["verify.check_workspace"],
+    "verify.workspace_caches": ["verify.base_cache"],
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""
 

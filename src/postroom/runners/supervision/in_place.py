@@ -13,7 +13,7 @@ from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Area
 from postroom.verify.inputs import CLOCK_TICK_S, ReadWatcher
 from postroom.verify.recipe import Recipe
-from postroom.verify.setups import setup_holds
+from postroom.verify.setups import reason_to_repeat
 
 
 class InPlaceWorkspace:
@@ -51,6 +51,7 @@ class InPlaceWorkspace:
         self._files_of_prepare: set[str] = set()
         """The files that `prepare` has written before a turn."""
         self.is_set_up = False
+        self._setup_reason = ""
         self.has_temporary_checkout = False
         self.is_used_by_person = False
         """Whether a person has the workspace, and may edit it at any time."""
@@ -80,7 +81,8 @@ class InPlaceWorkspace:
         if is_temporary or self.has_temporary_checkout:
             self._back_up(self._current_commit if self.has_temporary_checkout else self.saved_commit)
         self.has_temporary_checkout |= is_temporary
-        is_set_up = not recipe.setups or self._setup_holds(commit, recipe)
+        self._setup_reason = self._find_setup_reason(commit, recipe) if recipe.setups else ""
+        is_set_up = not self._setup_reason
         if is_temporary:
             self._workspace.temporary_checkout.begin(commit, repeats_setup=not is_set_up)
         else:
@@ -111,7 +113,7 @@ class InPlaceWorkspace:
         finally:
             self._finish_setup = None
 
-    def begin_setup(self) -> None:
+    def begin_setup(self) -> str:
         self._setup_start_ns = time.time_ns()
         time.sleep(CLOCK_TICK_S)
         self.begin_checks()
@@ -119,6 +121,7 @@ class InPlaceWorkspace:
         self._workspace.setups.record_inputs(None)  # in case this process dies during setup
         if self._has_checks:
             self._reads = ReadWatcher(self.area.root, self.tracked, git_dir=self._workspace.git_dir)
+        return self._setup_reason
 
     def end_setup(self, *, has_passed: bool) -> None:
         if has_passed and self._finish_setup:
@@ -181,14 +184,14 @@ class InPlaceWorkspace:
         if branch := self._workspace.temporary_checkout.back_up(commit, prefix=self._workspace.branch, include=include):
             self._warn([f"Files that changed during the checks are kept on the branch {branch}."])
 
-    def _setup_holds(self, commit: str, recipe: Recipe) -> bool:
+    def _find_setup_reason(self, commit: str, recipe: Recipe) -> str:
         if not self._setup_commit:
-            return False
+            return "the last one has not passed"
         changed = self._listings.changed(self._setup_commit, commit)
         if self.has_temporary_checkout and any(path.endswith(".gitignore") for path in changed):
             # A temporary checkout deletes what only the other tree ignores, which may be the work of setup.
-            return False
-        return setup_holds(
+            return "other files are ignored"
+        return reason_to_repeat(
             recipe, self._listings, old=self._setup_commit, new=commit, read=self._workspace.setups.inputs
         )
 

@@ -1,6 +1,6 @@
 """The records of setup in an agent's workspace, with which the next agent can start there at once.
 
-No verdict relies on this alone: before a check, `verify.setups.setup_holds` decides.
+No verdict relies on this alone: before a check, `verify.setups.reason_to_repeat` decides.
 """
 
 import os
