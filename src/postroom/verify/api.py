@@ -149,11 +149,12 @@ def build_verifier(
 
 @contextmanager
 def lock_workspace(config: SandboxConfig, *, is_quarantined: bool) -> Iterator[Path]:
-    """Yield the folder for the repository's check workspace, which need not exist."""
+    """Yield the folder for the check workspace that a clone's worktrees share. It need not exist."""
     data = Path(config.data)
     data.mkdir(0o700, parents=True, exist_ok=True)
     (data / SHARED_SOCKET).parent.mkdir(exist_ok=True)  # an isolation mounts it
-    folder = places.choose(data, "checks").resolve() / "_verify" / digest(config.repository)[:8]
+    clone = Repository(config.repository).main_folder
+    folder = places.choose(data, "checks").resolve() / "_verify" / digest(str(clone))[:8]
     folder.mkdir(0o700, parents=True, exist_ok=True)
     with locked(folder):
         yield folder / ("foreign" if is_quarantined else "own")

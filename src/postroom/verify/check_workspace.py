@@ -67,7 +67,7 @@ class CheckWorkspace:
         self._source = source or Repository(repository)
         if isolation.quarantine:
             self._source = EncryptedRepository(repository)
-        self._root = folder / "checkout" / (repository.name.lstrip(".") or "project")
+        self._root = folder / "checkout" / (self._source.main_folder.name.lstrip(".") or "project")
         self._files = UntrustedFolder(self._root)
         self._home = UntrustedFolder(folder / HOME)
         self._environments = UntrustedFolder(folder / "environments")

@@ -15,7 +15,7 @@ def conditions_of(isolation: Isolation) -> str:
     variables = {name: isolation.variables.get(name) for name in isolation.configured}
     return digest(
         config.name,
-        config.repository,
+        str(Repository(config.repository).main_folder),
         config.sandbox,
         config.wrapper,
         copied,
