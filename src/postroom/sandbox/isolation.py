@@ -152,6 +152,11 @@ class Isolation(ABC):
         """Identifies the machine's default Python, Node and other runtimes."""
         return toolchain.identify_defaults(self.variables)
 
+    @cached_property
+    def packages(self) -> list[str]:
+        """Identifies what the user has installed, which commands may use too."""
+        return toolchain.identify_packages(self.variables)
+
     @property
     def needs_profile(self) -> bool:
         """Whether an agent program lacks the user's settings or variables here, unless its profile supplies them."""

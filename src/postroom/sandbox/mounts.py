@@ -99,7 +99,7 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
     wanted.update(Path(value) for name, value in variables.items() if _PLACES.fullmatch(name) and os.path.isabs(value))
     for folder in path:
         if not any(map(folder.is_relative_to, manager_folders)):
-            wanted.update(_installations(folder))
+            wanted.update(list_installations(folder))
 
     for name in SETTINGS:
         with suppress(OSError):
@@ -163,7 +163,7 @@ def _find_proxy(settings: bytes) -> str:
 def around(folders: Iterable[Path], variables: Mapping[str, str], *, private: Sequence[Path]) -> list[Path]:
     """Return what to mount for folders of programs that may not be on the PATH."""
     home = home_of(variables)
-    wanted = {path for folder in folders for path in _installations(folder)}
+    wanted = {path for folder in folders for path in list_installations(folder)}
     return outermost((path for path in wanted if _may_show(path, home=home, private=private)), beside=SYSTEM)
 
 
@@ -187,7 +187,7 @@ def outermost(places: Iterable[Path], *, beside: Sequence[Path] = ()) -> list[Pa
     return kept
 
 
-def _installations(folder: Path) -> Iterator[Path]:
+def list_installations(folder: Path) -> Iterator[Path]:
     """Yield a folder of the PATH, and what its programs need."""
     yield from _around(folder)
     if folder.parent == Path("/usr") or folder.parent == Path("/"):  # thousands of links, all to the system

@@ -13,6 +13,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.sandbox.mounts import list_installations
 from postroom.sandbox.version_managers import HOME_SELECTIONS, MANAGERS, PYENV, home_of
 
 PROBE_TIMEOUT_S = 10
@@ -28,6 +29,7 @@ _PROBES = {
 _NAMES = {"python": re.compile(r"python(\d(\.\d+)?)?"), "node": re.compile(r"node(js)?")}
 _INSTALLERS = {"python": ("uv python", "pyenv"), "node": ("nvm", "fnm")}
 _RUNTIMES = ("python3", "python", "node", "ruby", "go", "java", "rustc", "php", "dotnet", "deno", "bun", "cc")
+_PACKAGES = ("lib*/python*/*-packages", "lib/node_modules", "lib/ruby/gems/*/gems")
 
 
 class MissingTool(OSError):
@@ -115,6 +117,17 @@ def identify_defaults(variables: Mapping[str, str]) -> list[str]:
             identities += [identify(file) for file in manager.glob(pattern, variables)]
     identities += [identify(home_of(variables) / file) for file in HOME_SELECTIONS]
     return identities
+
+
+def identify_packages(variables: Mapping[str, str]) -> list[str]:
+    """Return texts that change when the user installs or removes a program or a package."""
+    entries = ":".join(variables.get(name, "") for name in ("PATH", "PYTHONPATH", "NODE_PATH")).split(":")
+    folders = {Path(entry) for entry in entries if os.path.isabs(entry)}
+    roots = {root for folder in folders for root in list_installations(folder)}
+    roots.update(program.parent.parent for name in _NAMES for program in _programs(name, variables))
+    roots.add(home_of(variables) / ".local")
+    folders.update(folder for root in roots for pattern in _PACKAGES for folder in root.glob(pattern))
+    return sorted({identify(folder) for folder in folders if folder.name != "shims"})  # each new shell rewrites those
 
 
 def expose(

@@ -19,6 +19,7 @@ from postroom.git.files import delete, move_to_trash
 from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
+from postroom.sandbox.toolchain import identify_packages
 from postroom.verify import caches, environments, inventory
 from postroom.verify.base_cache import BaseCache, move
 from postroom.verify.conditions import conditions_of, versions_of
@@ -115,6 +116,8 @@ class CheckWorkspace:
         def find_reason(state: SetupRecord) -> str:
             if state.setup != setup:
                 return "its commands, its variables, the git tags or the machine's tools have changed"
+            if state.packages != identify_packages(self._isolation.variables):
+                return "the machine's packages have changed"
             if state.quarantine and state.quarantine != self._quarantine_of(commit):
                 return "it has run the code of another branch"
             if self._keeps_setup:
@@ -165,6 +168,7 @@ class CheckWorkspace:
         state = self._state
         state.read = self._reads.finish() if self._reads else []
         self._reads = None
+        state.packages = identify_packages(self._isolation.variables)
         self._move_environments()
         before = state.files
         state.files = self._take_inventory()

@@ -22,6 +22,8 @@ class SetupRecord:
     """The object directories that submodules borrow from."""
     files: Inventory = field(default_factory=dict)
     home: Inventory = field(default_factory=dict)
+    packages: list[str] = field(default_factory=list)
+    """Identifies those outside the workspace. Without a sandbox, setup may have installed them."""
     moved: list[str] = field(default_factory=list)
     """The virtual environments that are links in the checkout."""
     environments: Inventory = field(default_factory=dict)

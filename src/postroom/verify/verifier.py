@@ -74,6 +74,8 @@ class Verifier(RecipeExecutor):
         names = list(self._select(None))
         is_reusable = all(name in entries and entries[name].follows == follows[name] for name in names)
         missing = names
+        if not (self.recipe.setups or self.shell.isolation.config.sandbox):  # it may depend on anything on the machine
+            is_reusable = False
         if is_reusable and earlier.is_clean and not earlier.edits:
             missing = earlier.with_prerequisites(earlier.failures, names)
             if all(result.is_linter for result in earlier.failures.values()):  # their findings are compared below
@@ -207,7 +209,7 @@ class Verifier(RecipeExecutor):
 
     @cached_property
     def _conditions(self) -> str:
-        return conditions_of(self.shell.isolation)
+        return digest(conditions_of(self.shell.isolation), self.shell.isolation.packages)
 
 
 def _is_from_older_hooks(result: CheckResult) -> bool:
