@@ -76,6 +76,8 @@ class CheckWorkspace:
         self._state_file = folder / "state.json"
         self._shelf = folder / "shelf"
         self._setup_reason = ""
+        self._setup_of_change = ""
+        """Where the setup ran that has served the last whole run on a change."""
         self._needs_new_setup = False
         self._keeps_setup = False
         self._set_up_for = ""
@@ -148,19 +150,24 @@ class CheckWorkspace:
         elif state and state.setup == setup and self._deserves_shelf(state, commit, is_narrowed):
             move_to_trash(self._shelf)
             self._swap(state, None, commit)
-        self._setup_reason = reason if state else ""
+        self._setup_reason = reason if state and state.has_commands else ""
         self.is_set_up = bool(state) and not reason
         if not self.is_set_up:
             self._start_afresh(commit, setup)
             if not recipe.setups:
                 self.end_setup(has_passed=True)
                 self.is_set_up = True
+        if not (is_narrowed or self._is_on_base()):
+            self._setup_of_change = self._state.ran_on
 
     def begin_setup(self) -> str:
+        self._state.has_commands = True
         self._state.quarantine = self._quarantine_of(self._state.commit)
         # Git reads every file that is as new as its index, as in `git describe --dirty`. The checks get a new index.
         later = time.time() + 1
         os.utime(self._clone.git_dir / "index", (later, later), follow_symlinks=False)
+        # It also reads those with another owner, and the sandbox shows root's files as nobody's.
+        self._clone.files.append("config", "[core]\n\tcheckStat = minimal\n")
         self._reads = ReadWatcher(self._root, self.tracked, git_dir=self._clone.git_dir)
         return self._setup_reason
 
@@ -249,13 +256,15 @@ class CheckWorkspace:
         return state
 
     def _deserves_shelf(self, state: SetupRecord, commit: str, is_narrowed: bool) -> bool:
-        """A comparison soon returns to the present setup. A new change will need the one that is nearer to the base."""
+        """A comparison soon returns to the change. A new change will need the setup that is nearer to the base."""
         changed = self._listings.changed
         if not changed(state.ran_on, commit):
             return False
         shelved = self._load(self._shelf)
-        if not shelved or shelved.setup != state.setup or is_narrowed or self._source.contains(self._base, commit):
+        if not shelved or shelved.setup != state.setup:
             return True
+        if is_narrowed or self._source.contains(self._base, commit):
+            return shelved.ran_on != self._setup_of_change
         return len(changed(self._base, state.ran_on)) < len(changed(self._base, shelved.ran_on))
 
     def _swap(self, present: SetupRecord | None, shelved: SetupRecord | None, commit: str) -> None:

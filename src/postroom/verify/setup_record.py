@@ -20,6 +20,7 @@ class SetupRecord:
     """A digest of the setup's commands and conditions."""
     objects: list[str]
     """The object directories that submodules borrow from."""
+    has_commands: bool = False
     files: Inventory = field(default_factory=dict)
     home: Inventory = field(default_factory=dict)
     packages: list[str] = field(default_factory=list)
