@@ -154,8 +154,16 @@ class Isolation(ABC):
 
     @cached_property
     def packages(self) -> list[str]:
-        """Identifies what the user has installed, which commands may use too."""
-        return toolchain.identify_packages(self.variables)
+        """The first result of `identify_packages`."""
+        return self.identify_packages()
+
+    def identify_packages(self) -> list[str]:
+        """Identify what the user has installed, which commands may use too."""
+        return sorted(set(map(toolchain.identify, self._package_folders)))
+
+    @cached_property
+    def _package_folders(self) -> list[Path]:
+        return toolchain.list_package_folders(self.variables)
 
     @property
     def needs_profile(self) -> bool:

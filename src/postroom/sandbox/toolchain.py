@@ -119,15 +119,15 @@ def identify_defaults(variables: Mapping[str, str]) -> list[str]:
     return identities
 
 
-def identify_packages(variables: Mapping[str, str]) -> list[str]:
-    """Return texts that change when the user installs or removes a program or a package."""
+def list_package_folders(variables: Mapping[str, str]) -> list[Path]:
+    """Return the folders that change when the user installs or removes a program or a package."""
     entries = ":".join(variables.get(name, "") for name in ("PATH", "PYTHONPATH", "NODE_PATH")).split(":")
     folders = {Path(entry) for entry in entries if os.path.isabs(entry)}
     roots = {root for folder in folders for root in list_installations(folder)}
     roots.update(program.parent.parent for name in _NAMES for program in _programs(name, variables))
     roots.add(home_of(variables) / ".local")
     folders.update(folder for root in roots for pattern in _PACKAGES for folder in root.glob(pattern))
-    return sorted({identify(folder) for folder in folders if folder.name != "shims"})  # each new shell rewrites those
+    return [folder for folder in folders if folder.name != "shims"]  # each new shell rewrites those
 
 
 def expose(

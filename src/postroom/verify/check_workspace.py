@@ -19,7 +19,6 @@ from postroom.git.files import delete, move_to_trash
 from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
-from postroom.sandbox.toolchain import identify_packages
 from postroom.verify import caches, environments, inventory
 from postroom.verify.base_cache import BaseCache, move
 from postroom.verify.conditions import conditions_of, versions_of
@@ -118,7 +117,7 @@ class CheckWorkspace:
         def find_reason(state: SetupRecord) -> str:
             if state.setup != setup:
                 return "its commands, its variables, the git tags or the machine's tools have changed"
-            if state.packages != identify_packages(self._isolation.variables):
+            if state.packages != self._isolation.identify_packages():
                 return "the machine's packages have changed"
             if state.quarantine and state.quarantine != self._quarantine_of(commit):
                 return "it has run the code of another branch"
@@ -175,7 +174,7 @@ class CheckWorkspace:
         state = self._state
         state.read = self._reads.finish() if self._reads else []
         self._reads = None
-        state.packages = identify_packages(self._isolation.variables)
+        state.packages = self._isolation.identify_packages()
         self._move_environments()
         before = state.files
         state.files = self._take_inventory()
