@@ -73,17 +73,19 @@ class BaseCache:
         """
         wanted = self._usable() | keep
         current = self._take_inventory()
-        unwanted = [path for path, stamp in current.items() if wanted.get(path) != stamp]
+        unwanted = {path for path, stamp in current.items() if wanted.get(path) != stamp}
         new = self._root.stat_all(path for path in unwanted if path not in self._saved)
         if sum(status.st_size for status in new.values()) > COLD_CACHE_BYTES:
             self._cold_marker.touch()
-        for path in unwanted:
-            self._unlock_parent(path)
-            if aside:
-                move(self._root, aside, path)
-            self._root.delete(path)
-        if unwanted:
-            current = self._take_inventory()
+        for path in current:
+            if path.rpartition("/")[0] in unwanted:  # it has gone with its folder
+                unwanted.add(path)
+            elif path in unwanted:
+                self._unlock_parent(path)
+                if aside:
+                    move(self._root, aside, path)
+                self._root.delete(path)
+        current = {path: stamp for path, stamp in current.items() if path not in unwanted}
         missing = sorted(wanted.keys() - current.keys() - keep.keys())
         for path in missing:
             self._unlock_parent(path)
