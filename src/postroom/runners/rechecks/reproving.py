@@ -18,6 +18,7 @@ from postroom.runners.rechecks.rechecking import Rechecker, run_process
 from postroom.runners.scheduling.scheduler import Scheduler
 from postroom.sandbox.variables import is_model_key
 from postroom.verify.ci_record import CiProofs
+from postroom.verify.project import BrokenProject
 from postroom.verify.recipe import Recipe
 from postroom.verify.recipe_sources import read_recipe
 from postroom.verify.results import KEEP_FAILURE_S
@@ -45,8 +46,10 @@ class Reprover:
         while True:
             for member in list(self._scheduler.fleet.members.values()):
                 try:
-                    with suppress(OSError, Unavailable):  # `status` names a broken clone, file or database
+                    with suppress(BrokenProject, Unavailable):  # `status` names a broken file or database
                         await self._watch(member, credentials)
+                except OSError as error:
+                    logger.info("cannot prove the checks of %s: %s", member.settings.name, error)
                 except Exception:
                     logger.exception("cannot prove the checks of %s", member.settings.name)
             await asyncio.sleep(INTERVAL_S)

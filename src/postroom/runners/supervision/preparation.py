@@ -128,10 +128,12 @@ class Preparation:
     def recheck_base(self, placement: RunPlacement) -> Verdict | None:
         """Return a verdict if the base or the machine has broken since the base's result was stored."""
         config = self._job.config
-        with suppress(OSError):  # then the failure counts as the change's
+        try:
             commit = remotes.current_commit(self._git, config.base, online=config.fetch, warnings=[])
             return self.check_base(placement, commit, trusts_store=False)
-        return None
+        except OSError as error:
+            self._journal.warn([f"The failure counts as the change's, since the base cannot be checked: {error}"])
+            return None
 
     def check_base(self, placement: RunPlacement, commit: str, *, trusts_store: bool = True) -> Verdict | None:
         """Return a verdict if the run needs a working base, and this commit of it is broken."""
