@@ -61,6 +61,15 @@ async def test_a_follow_up_skips_setup_until_it_has_to_run_again(rig):
 
 @on_sqlite
 @on_one_git
+async def test_a_new_file_that_setup_has_not_looked_for_needs_no_new_setup(rig):
+    await rig.configure("echo x >> fix.txt", setup='echo x >> "$RIG/setups"', check="true", reuse_workspace=True)
+    for subject in "aabbcc":
+        await rig.finish(await rig.create(subject=subject))
+    assert (rig.folder / "setups").read_text().count("x") == 3
+
+
+@on_sqlite
+@on_one_git
 async def test_a_follow_up_skips_a_setup_that_was_repeated_for_the_check(rig):
     setup = 'printf x >> "$RIG/setups"; touch built'
     await rig.configure("echo new > requirements.txt", setup=setup, check="test -e built", reuse_workspace=True)

@@ -30,8 +30,8 @@ def test_uncommitted_work_is_checked_and_the_clone_stays_as_it_is(shop, verify):
 
 def test_an_unchanged_tree_runs_nothing(shop, verify):
     sh(shop, r"echo 22 > price; echo 1 > $(printf 'latin\344.py')")
-    first = verify("--json")
-    second = verify("--json")
+    first = verify("--json", "--setup=true")
+    second = verify("--json", "--setup=true")
     assert ": sh -e tests/price" in first.stderr
     assert ": sh -e tests/price" not in second.stderr
     assert json.loads(second.stdout) | {"runs": []} == json.loads(first.stdout) | {"runs": []}

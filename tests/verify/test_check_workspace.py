@@ -22,6 +22,9 @@ class Steps(Log):
     def __init__(self):
         self.names = []
 
+    def announce(self, step):
+        self.names.append(step)
+
     def begin(self, step, script):
         self.names.append(step)
 
@@ -101,6 +104,7 @@ def test_setup_is_repeated_if_a_check_has_changed_its_work(slot, damage):
 def test_setup_starts_from_empty_when_a_manifest_changes(slot):
     slot.check(":")
     assert slot.check("ls env", change="echo a > requirements.txt") == "a"
+    assert "running setup again, since 'requirements.txt' has changed" in slot.log.names
     assert (slot.check("cat env/a", change="mkdir env; echo mine > env/a"), slot.setups) == ("ok", 3)
 
 
@@ -216,6 +220,33 @@ def test_what_the_setup_of_a_change_downloads_lasts_as_long_as_that_setup(slot):
     assert slot.check("ls ~/.npm | xargs", setup, change="echo d > requirements.txt", base=base) == "a b d"
 
 
+def test_a_setup_takes_its_downloads_to_the_shelf_and_back(slot):
+    setup = "for name in $(cat requirements.txt); do mkdir -p ~/.npm/$name; touch ~/.npm/$name/x; done"
+    look = "cd ~/.npm; echo */x"
+    slot.check(":", setup)
+    base = sh(slot.shop, "git rev-parse HEAD")
+    for _ in range(2):
+        assert slot.check(look, setup, change="echo c > requirements.txt", base=base) == "a/x b/x c/x"
+        assert slot.check(look, setup, change="echo a b > requirements.txt", base=base) == "a/x b/x"
+    assert slot.setups == 2
+
+
+@pytest.mark.usefixtures("in_sandbox")
+def test_asking_git_for_the_version_reads_no_file(slot):
+    installer = "echo 'git describe --always --dirty' > pip; chmod +x pip"
+    slot.check(":", "./pip install", change=installer)
+    slot.check(":", "./pip install", change="echo new > cart")
+    assert slot.setups == 1
+
+
+def test_a_worktree_uses_the_setup_of_its_clone(slot):
+    slot.check(":")
+    sh(slot.shop, "git worktree add ../other")
+    slot.shop = slot.root / "other"
+    assert slot.check("cat cart", change="echo new > cart") == "new"
+    assert slot.setups == 1
+
+
 def test_only_the_bytecode_of_the_base_is_kept(slot):
     setup = "mkdir -p env/site-packages/tax"
     bytecode = "env/site-packages/tax/__pycache__"
@@ -231,7 +262,7 @@ def test_the_base_is_checked_to_fill_a_cache_that_changes_have_missed(slot):
     base = sh(slot.shop, "git rev-parse HEAD")
     outputs = [slot.check(check, base=base) for _ in range(4)]
     assert outputs == ["download", "download", "", ""]
-    assert slot.log.names.count("check on the base") == 1
+    assert slot.log.names.count("check on the base, to fill the caches") == 1
 
 
 VENV = f"{sys.executable} -m venv --without-pip .venv"

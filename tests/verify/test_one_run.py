@@ -177,12 +177,31 @@ def test_a_suite_is_not_excused_for_lack_of_an_earlier_one_on_the_base(shop, is_
     assert not check_change(shop, "echo 'total = 1' > cart.py", checks=checks).has_passed
 
 
-def test_what_a_check_installs_serves_other_tests_of_the_same_code_but_not_the_base(shop, starts):
-    install = f"test -e .tox || (mkdir .tox; grep -o 'return .' car* >> {starts}); echo >> .venv/pyvenv.cfg"
-    setup = f"mkdir .venv; touch .venv/pyvenv.cfg; echo setup >> {starts}"
-    report = check_change(shop, FIX + NEW_TEST, setup=setup, check=f"{install}; {PYTEST}")
-    assert statuses(report)["test_fix"] == "fails_without_fix"
-    assert starts.read_text().splitlines() == ["setup", "return 2", "slow", "setup", "return 1"]
+def test_no_run_meets_what_an_earlier_one_has_left_in_the_environment_of_tox(shop, starts):
+    check = f"mkdir .tox || echo left >> {starts}; {PYTEST}"
+    check_change(shop, FIX + NEW_TEST + "sed -i 's/total()$/total() > 0/' test_cart.py", setup="true", check=check)
+    assert starts.read_text().split() == ["slow"]
+
+
+def test_the_control_returns_to_the_setup_of_the_change_after_two_others(shop, starts):
+    setup = f"cat cart.py test_cart.py | cksum >> {starts}"
+    check_change(shop, FIX + NEW_TEST + "sed -i 's/total()$/total() > 0/' test_cart.py", setup=setup, check=PYTEST)
+    trees = starts.read_text().splitlines()
+    assert trees.count(trees[0]) == 1
+
+
+def test_a_stored_pass_does_not_outlive_a_package_of_the_user(shop, tmp_path, monkeypatch):
+    package = tmp_path / "env/lib/python3.11/site-packages/iniconfig"
+    sh(tmp_path, f"mkdir -p env/bin {package}; touch env/pyvenv.cfg")
+    monkeypatch.setenv("PATH", f"{tmp_path}/env/bin", prepend=":")
+    assert check_change(shop, "touch new", setup="true", check=f"ls {package}").has_passed
+    package.rmdir()
+    assert not check_change(shop, "touch new", setup="true", check=f"ls {package}").has_passed
+
+
+def test_without_setup_and_sandbox_the_change_always_runs(shop, tmp_path):
+    assert check_change(shop, "touch new", check=f"mkdir {tmp_path}/once").has_passed
+    assert not check_change(shop, "touch new", check=f"mkdir {tmp_path}/once").has_passed
 
 
 def test_an_installer_that_asks_git_for_the_version_runs_once(shop, starts, tmp_path):

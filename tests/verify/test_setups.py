@@ -116,9 +116,11 @@ def test_a_package_manager_may_start_other_programs(tmp_path, setup, files, is_p
     [
         ("npm ci", "src/tax.js", ["", "package.json"], True),
         ("npm ci", "src/tax.js", ["src"], False),
-        ("npm ci", "src/shop.js", ["package.json"], False),
-        ("npm ci", "README.md", [], False),
-        ("npm ci", "tests/LICENSE", [], False),
+        ("npm ci", "src/tax.js", [".git"], False),
+        ("npm ci", "README.md", [""], False),
+        ("echo x >> LOG", "fix.txt", [], True),
+        ("uv sync", "tests/test_tax.py", ["tests", ".git"], True),
+        ("uv sync", "tests/test_tax.py", ["tests", "tests/test_cart.py"], False),
         ("npm ci", "src/binding.gyp", [], False),
         ("npm ci", "src/.npmignore", [], False),
         ("uv sync", "src/__init__.py", [], False),
@@ -131,3 +133,24 @@ def test_a_package_manager_runs_again_only_for_a_new_file_that_it_may_look_for(t
     new = sh(tmp_path, f"echo new > {added}; {COMMIT}")
     recipe = Recipe.of(Project(setup=setup, check="npm test"))
     assert setup_holds(recipe, Listings(Git(tmp_path)), old=old, new=new, read=read) is holds
+
+
+@pytest.mark.parametrize(
+    ("setup", "change", "is_narrowed", "reason"),
+    [
+        ("uv sync", "echo More >> README.md; echo more >> src/cart.py", False, ""),
+        ("uv sync", "echo Other > README.md", False, "'README.md' has changed"),
+        ("uv sync", "echo Other > README.md", True, ""),
+        ("uv sync", r"printf '\344\n' >> README.md", False, "'README.md' has changed"),
+        ("uv sync", "rm README.md", True, "'README.md' has changed"),
+        ("make", "echo More >> README.md", False, "'README.md' has changed"),
+        ("pip install git+file://$PWD", "echo more >> src/cart.py", False, "it may have read any file"),
+    ],
+)
+def test_the_version_and_the_description_of_a_package(tmp_path, setup, change, is_narrowed, reason):
+    old = sh(tmp_path, f"git init -q {FILES} echo Cart > README.md; {COMMIT}")
+    new = sh(tmp_path, f"{change}; {COMMIT}")
+    recipe = Recipe.of(Project(setup=setup, check="pytest"))
+    listings = Listings(Git(tmp_path))
+    read = ["README.md", ".git"]
+    assert reason_to_repeat(recipe, listings, old=old, new=new, read=read, is_narrowed=is_narrowed) == reason

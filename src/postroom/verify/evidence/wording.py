@@ -39,7 +39,7 @@ SHOWN_REMARK = 600
 WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
-    "setup_reused": ("note", "Setup was not run again, since no file that it was seen to read has changed"),
+    "setup_reused": ("note", "Setup was not run again, since the change does not seem to affect what it installs"),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),
     "check_killed": ("failure", "{check} did not finish: {reason}"),
