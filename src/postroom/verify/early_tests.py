@@ -8,7 +8,7 @@ from collections.abc import Collection, Sequence
 from postroom.core.checks import Check
 from postroom.git.listings import Listings
 from postroom.verify.base_health import find_breakage
-from postroom.verify.change_check import ChangeToCheck
+from postroom.verify.evidence.facts import ChangeToCheck
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import Declarations
 from postroom.verify.evidence.tally import Tally, Test

@@ -84,8 +84,8 @@ class CheckResult:
     """By file, the function of each case that was only collected. None if its runners cannot list their tests."""
     unfinished: list[str] = field(default_factory=list)
     """The tests that were collected, and have no result."""
-    snapshots: list[str] | None = None
-    """The tracked files that a test runner has used as snapshots. None if nobody has looked."""
+    snapshots: list[str] = field(default_factory=list)
+    """The tracked files that a test runner has used as snapshots."""
 
     @property
     def has_passed(self) -> bool:

@@ -65,7 +65,6 @@ class Verifier(RecipeExecutor):
         A stored result counts only if it is a pass in a clean checkout, after the same earlier checks.
         """
         entries = self._read_entries(commit, None)
-        entries = {name: entry for name, entry in entries.items() if not _is_from_older_hooks(entry.results[name])}
         needs_own_setup = self.workspace.needs_own_setup(commit, self.recipe)
         if needs_own_setup:
             entries = {name: entry for name, entry in entries.items() if not entry.reuses_setup}
@@ -210,11 +209,6 @@ class Verifier(RecipeExecutor):
     @cached_property
     def _conditions(self) -> str:
         return digest(conditions_of(self.shell.isolation), self.shell.isolation.packages)
-
-
-def _is_from_older_hooks(result: CheckResult) -> bool:
-    """Release 0.7 did not record snapshots, and missed some early exits."""
-    return result.is_watched and result.snapshots is None
 
 
 def _list_problems(verification: Verification) -> dict[str, list[Diagnostic]]:

@@ -41,7 +41,7 @@ class Changes:
         """The `results` of the checks on `head` show the roles of its files. Without them, the names decide."""
         changed = read_raw_diff(git, "diff-tree", "-r", "--no-renames", base, head)
         reported = {case.file for result in results if result.report for case in result.report.cases}
-        snapshots = {path for result in results for path in result.snapshots or ()}
+        snapshots = {path for result in results for path in result.snapshots}
         old = CommitFiles(git, base, recipe, reported)
         new = CommitFiles(git, head, recipe, reported)
         tests = select_tests(changed, old, new, snapshots)
