@@ -17,7 +17,7 @@ from postroom.onboarding.limits import PROPOSED
 from postroom.onboarding.plan import NEWER_FOR_SOURCE
 from postroom.onboarding.runner_plan import NEWER_FOR_RUNNER
 from postroom.sources.settings import Source
-from postroom.verify.project import RECIPE_SETTINGS
+from postroom.verify.recipes.project import RECIPE_SETTINGS
 
 COMMON = [
     "at_once",

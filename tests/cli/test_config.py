@@ -7,8 +7,8 @@ import pytest
 from cli.in_process import postroom, run
 from postroom.core.settings import Runner
 from postroom.sources.settings import Source
-from postroom.verify import provisional
-from postroom.verify.project import Project
+from postroom.verify.recipes import provisional
+from postroom.verify.recipes.project import Project
 from standins.forges.driver import git
 
 SIGNING_SECRET = "whsec_c2lnbmluZ3NlY3JldA=="

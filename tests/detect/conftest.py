@@ -12,7 +12,7 @@ from postroom.detect.ci.model import Notes
 from postroom.detect.parts import find_parts
 from postroom.detect.proof.ci_steps import account_for_steps
 from postroom.detect.proposals import CheckProposer
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 
 @pytest.fixture

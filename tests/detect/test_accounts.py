@@ -12,7 +12,7 @@ from postroom.detect.proof.probes import find_importers
 from postroom.detect.proof.suite import SuiteAccountant
 from postroom.detect.survey import Survey
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.testing.model import Case, SuiteReport
 
 TEST = "def test_total(): pass\n"

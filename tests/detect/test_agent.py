@@ -12,7 +12,7 @@ from postroom.detect.model import Budget
 from postroom.detect.steps import TrialProgress
 from postroom.onboarding.trial_agent import TrialAgent
 from postroom.sandbox.model import CommandResult
-from postroom.verify.project_file import render
+from postroom.verify.recipes.project_file import render
 from requirements import require
 
 UNITTEST = f"{sys.executable} -B -m unittest"

@@ -14,7 +14,7 @@ from postroom.detect.amendment import Amendment
 from postroom.detect.candidates.folder import Folder
 from postroom.git.repository import Git
 from postroom.verify.ci_record import CiProofs, read_ids
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 OURS = Check(setup="our-install", command="pytest tests --junitxml={report}", environment={"TZ": "UTC", "DB": "mine"})
 LINTER = Check(command="ruff check")

@@ -8,7 +8,7 @@ from detect.projects import WORKFLOW, workflow
 from postroom.core.checks import Check
 from postroom.detect.omissions import with_omissions
 from postroom.git.repository import Git
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 FILES = {
     "tests/test_cart.py": "",

@@ -9,8 +9,8 @@ from postroom.detect import previews
 from postroom.detect.model import TrialRequest
 from postroom.detect.steps import TrialProgress, TrialSteps
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from runners.repositories import sh
 from verify.preview.studio import WITH_LOGIN, Studio
 

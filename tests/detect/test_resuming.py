@@ -10,8 +10,8 @@ from postroom.detect.model import Budget, TrialOutcome
 from postroom.git.repository import Git
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.model import Interrupted
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import with_findings
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import with_findings
 from standins.forges.driver import git
 
 TESTS = {"name": "tests", "command": "python3 -B -m unittest && touch measured"}

@@ -7,8 +7,8 @@ from postroom.review.reproduction import Reproducer
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.model import Log
 from postroom.verify.api import open_change
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from review.cents import BASE, CHANGE, CHECK, write
 from runners.repositories import sh
 

@@ -11,7 +11,7 @@ from postroom.review.handover import with_reply
 from postroom.review.reviewer import check_out_for_reviewer
 from postroom.review.session import ReviewSession
 from postroom.verify.evidence.model import Finding
-from postroom.verify.markdown import render
+from postroom.verify.reporting.markdown import render
 from review.cents import FIX, REMARKS, TRUE, write
 from runners.repositories import sh
 

@@ -57,7 +57,7 @@ def test_a_changed_template_counts_through_the_code_that_reads_it(reproducer_for
 
 @pytest.mark.matrix
 def test_a_hang_meets_its_deadline(reproducer_for, monkeypatch):
-    monkeypatch.setattr("postroom.verify.hangs.MARGIN_S", 3)
+    monkeypatch.setattr("postroom.verify.execution.hangs.MARGIN_S", 3)
     reproducer = reproducer_for(change={"cart.py": "def total(prices):\n    while not prices: pass\n    return 3\n"})
     [outcome] = reproducer.judge([ReviewTest("test_empty.py", INVENTED)])
     assert outcome.status == "reproduced"

@@ -4,7 +4,9 @@ import pytest
 
 from engines import on_sqlite
 from postroom.runners.model import StartDecision
-from postroom.verify import base_cache, early_tests, results
+from postroom.verify import results
+from postroom.verify.environment import base_cache
+from postroom.verify.plan import early_tests
 from requirements import require
 from runners.repositories import sh
 from verify.cart import FIX, PYTEST, add_cart, add_test

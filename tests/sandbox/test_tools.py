@@ -15,8 +15,8 @@ from postroom.sandbox.model import Interrupted
 from postroom.sandbox.needs import Needs
 from postroom.sandbox.progress import Progress
 from postroom.sandbox.toolchain import MissingTool
-from postroom.verify.conditions import versions_of
-from postroom.verify.recipe import Recipe
+from postroom.verify.environment.conditions import versions_of
+from postroom.verify.recipes.recipe import Recipe
 from requirements import require
 from sandbox.support import open_shell, write_script
 from standins.conda_channel import CondaChannel

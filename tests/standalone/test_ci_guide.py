@@ -11,7 +11,7 @@ from patience import PATIENCE_S
 from postroom.standalone.github_actions import annotations
 from postroom.verify.coverage.model import FileLines, LineRange
 from postroom.verify.evidence.model import Base
-from postroom.verify.report import ChangeReport
+from postroom.verify.reporting.report import ChangeReport
 from requirements import require
 from runners.repositories import sh
 

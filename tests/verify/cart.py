@@ -6,9 +6,9 @@ import sys
 from postroom.core.markup import code_span, inert
 from postroom.sandbox.config import SandboxConfig
 from postroom.verify.api import verify
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.summary import MARKS, Summary
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.reporting.summary import MARKS, Summary
 from runners.repositories import sh
 from standins import small_pytest
 

@@ -8,8 +8,8 @@ import pytest
 
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.verify.api import verify
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from requirements import require
 from runners.repositories import sh
 
@@ -124,7 +124,7 @@ def test_the_large_files_of_a_merge_are_fetched_with_the_forges_token(shop, tmp_
 
 
 def test_a_test_that_hangs_without_its_fix_does_not_use_up_the_command_limit(shop, monkeypatch):
-    monkeypatch.setattr("postroom.verify.hangs.MARGIN_S", 1)
+    monkeypatch.setattr("postroom.verify.execution.hangs.MARGIN_S", 1)
     sh(shop, "commit tests/price 'grep 2 price || sleep 1000'")
     report = verify(config_of(shop), base="main", head="fix")
     assert report.has_passed

@@ -6,14 +6,14 @@ import sys
 
 from patience import PATIENCE_S
 from postroom.core.untrusted import UntrustedFolder
-from postroom.verify.base_cache import BaseCache
+from postroom.verify.environment.base_cache import BaseCache
 from requirements import require
 from runners.repositories import sh
 
 RESTORE = """
 from pathlib import Path
 from postroom.core.untrusted import UntrustedFolder
-from postroom.verify.base_cache import BaseCache
+from postroom.verify.environment.base_cache import BaseCache
 assert BaseCache(UntrustedFolder(Path("home")), ["pkg"], store=Path("store")).restore({})
 """
 

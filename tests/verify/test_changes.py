@@ -5,8 +5,8 @@ import pytest
 from postroom.git.repository import Git
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.diff_findings import DiffReading, about_diff
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from runners.repositories import make_repository, sh
 
 

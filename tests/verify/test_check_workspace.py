@@ -9,8 +9,8 @@ import pytest
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.model import Interrupted, Log
 from postroom.verify.api import open_verifier
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from requirements import require
 from runners.repositories import sh
 

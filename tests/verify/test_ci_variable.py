@@ -4,8 +4,8 @@ import pytest
 
 from postroom.sandbox.config import SandboxConfig
 from postroom.verify.api import verify
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from runners.repositories import sh
 
 

@@ -8,17 +8,17 @@ import pytest
 
 from postroom.git.repository import Git
 from postroom.sandbox.model import CommandResult
-from postroom.verify.assessment import Assessment
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.diff_findings import DiffReading
 from postroom.verify.evidence.facts import ChangeToCheck, Facts
 from postroom.verify.evidence.model import Base
 from postroom.verify.evidence.observations import Observations
+from postroom.verify.execution.repeats import choose_repeat
 from postroom.verify.model import CheckResult, Measurement, Verification
 from postroom.verify.plan.decide import next_run
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.repeats import choose_repeat
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.reporting.assessment import Assessment
 from postroom.verify.runs import FinishedRun, Run, Tree
 from postroom.verify.testing.model import Case, SuiteReport
 from verify.coverage.project import Shop

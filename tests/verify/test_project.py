@@ -3,8 +3,8 @@
 import pytest
 
 from postroom.core.checks import Check
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,8 @@ import tomllib
 
 import pytest
 
-from postroom.verify.project import Project
-from postroom.verify.project_file import edit
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.project_file import edit
 
 COMMENTED = '''# Ask the shop team
 instructions = """Say "#1"."""  # for the prompt

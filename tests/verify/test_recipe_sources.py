@@ -2,10 +2,10 @@
 
 import pytest
 
-from postroom.verify import provisional
-from postroom.verify.project import Project
-from postroom.verify.recipe import Origin, Recipe
-from postroom.verify.recipe_sources import overrides_of, resolve_recipe, with_findings
+from postroom.verify.recipes import provisional
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Origin, Recipe
+from postroom.verify.recipes.recipe_sources import overrides_of, resolve_recipe, with_findings
 
 LINT = [{"command": "lint"}]
 CI_IDS = {"ci.yml": "0123456789ab"}

@@ -8,8 +8,8 @@ from postroom.git.repository import Git
 from postroom.sandbox.config import SandboxConfig
 from postroom.verify.api import verify
 from postroom.verify.evidence.changes import Changes
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from verify.coverage.project import COVERAGE_PY, Shop
 
 KEYS = "src/e2e/keys.js"

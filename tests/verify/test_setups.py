@@ -4,9 +4,9 @@ import pytest
 
 from postroom.git.listings import Listings
 from postroom.git.repository import Git
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.setups import reason_to_repeat, runs_only_package_managers
+from postroom.verify.environment.setups import reason_to_repeat, runs_only_package_managers
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from runners.repositories import sh
 
 FILES = """

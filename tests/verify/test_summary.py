@@ -2,8 +2,8 @@
 
 import pytest
 
-from postroom.verify import markdown, text
 from postroom.verify.evidence.model import Finding, with_review
+from postroom.verify.reporting import markdown, text
 
 NOTES = [
     Finding.about("removed_lines", ["test_cart.py"], number=1, is_minor=True),

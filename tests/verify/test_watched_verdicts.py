@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from postroom.verify import check_command
+from postroom.verify.execution import check_command
 from runners.repositories import sh
 from verify.cart import FIX, add_test, check_change, kinds, lines, statuses
 

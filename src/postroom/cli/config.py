@@ -21,9 +21,9 @@ from postroom.runners.configuration.limits import MachineLimits
 from postroom.runners.configuration.variants import commands_of
 from postroom.sandbox.redaction import Redactor
 from postroom.sources.settings_file import load_settings_file
-from postroom.verify.project import COMMAND_SETTINGS, FILE, Project
-from postroom.verify.recipe import Origin, Recipe
-from postroom.verify.recipe_sources import read_recipe, resolve_recipe
+from postroom.verify.recipes.project import COMMAND_SETTINGS, FILE, Project
+from postroom.verify.recipes.recipe import Origin, Recipe
+from postroom.verify.recipes.recipe_sources import read_recipe, resolve_recipe
 
 DEFAULT = "default"
 _FIRST_SETTINGS = ("data", "config", "database", "pooler", "port", "hooks_port", "log")

@@ -13,7 +13,7 @@ from postroom.cli.output import Column, short
 from postroom.core.money import dollars
 from postroom.core.request import call
 from postroom.verify.evidence.model import Finding, fails_check
-from postroom.verify.summary import Summary
+from postroom.verify.reporting.summary import Summary
 
 ISSUES = [
     Column("ISSUE", lambda issue: issue["name"]),

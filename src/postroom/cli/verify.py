@@ -26,8 +26,8 @@ from postroom.standalone.model import CannotCheck, VerifyOptions
 from postroom.standalone.revisions import find_repository
 from postroom.standalone.timing import StepTimer
 from postroom.verify.evidence.model import REVIEWS
-from postroom.verify.report import ChangeReport
-from postroom.verify.text import render_section
+from postroom.verify.reporting.report import ChangeReport
+from postroom.verify.reporting.text import render_section
 
 _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 _FOR_REVIEW = ("program", "review_usd", "review_minutes", "share_login")

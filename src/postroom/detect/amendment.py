@@ -11,7 +11,7 @@ from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.roles import examine
 from postroom.detect.ci_history import CiCheck
 from postroom.detect.versions import satisfies
-from postroom.verify.recipe import Recipe, reason_to_leave_out
+from postroom.verify.recipes.recipe import Recipe, reason_to_leave_out
 from postroom.verify.testing.commands import without_report
 
 _VERSION = re.compile(r"\d{1,3}(\.\d{1,3}){0,2}")

@@ -10,7 +10,7 @@ from postroom.detect.model import PartResult
 from postroom.detect.proof.prover import is_about
 from postroom.detect.proposals import Options
 from postroom.detect.remedies import as_sentence, describe_missing, find_error, find_failed_download, find_remedy
-from postroom.verify.recipe import setup_of
+from postroom.verify.recipes.recipe import setup_of
 
 MAX_CANDIDATES = 8
 MAX_SETUPS = 2

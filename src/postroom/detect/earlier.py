@@ -8,7 +8,7 @@ from postroom.detect.memory import RecipeMemory
 from postroom.detect.model import TrialOutcome
 from postroom.detect.proof.prover import Prover
 from postroom.detect.steps import TrialSteps
-from postroom.verify.project_file import render
+from postroom.verify.recipes.project_file import render
 
 
 def prove_agent_recipes(prover: Prover) -> TrialOutcome | None:

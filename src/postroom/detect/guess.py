@@ -15,7 +15,7 @@ from postroom.detect.proof.base import describe_failure, has_stopped_at_linter, 
 from postroom.detect.proof.prover import Prover
 from postroom.detect.proposals import CheckProposer
 from postroom.detect.remedies import as_sentence, describe_missing, find_error, find_failed_download
-from postroom.verify.recipe import Recipe, setup_of
+from postroom.verify.recipes.recipe import Recipe, setup_of
 
 MAX_SHOWN_COMMAND = 120
 

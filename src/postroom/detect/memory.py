@@ -11,9 +11,9 @@ from postroom.core.files import write_atomically
 from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
 from postroom.sandbox.config import SandboxConfig
-from postroom.verify.project import COMMAND_SETTINGS, Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import with_findings
+from postroom.verify.recipes.project import COMMAND_SETTINGS, Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import with_findings
 from postroom.verify.results import KEEP_FAILURE_S, KEEP_PASS_S, digest
 
 

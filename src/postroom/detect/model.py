@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Literal, NamedTuple, Self, get_args
 
 from postroom.sandbox.config import SandboxConfig
-from postroom.verify.recipe import Origin, Recipe
+from postroom.verify.recipes.recipe import Origin, Recipe
 
 TrialVerdict = Literal["proved", "unproved", "partial", "red", "unsound", "blind", "no_setup", "no_check", "impossible"]
 """Best first. An `unproved` check passes, but was not seen to run broken code. A `blind` one passes on that.

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from postroom.git.repository import Git
 from postroom.verify.ci_record import CI_PATHS, OTHER_CI_PATHS
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 
 def with_omissions(git: Git, recipe: Recipe) -> Recipe:

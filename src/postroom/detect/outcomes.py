@@ -9,9 +9,9 @@ from postroom.detect.proof import ci_steps
 from postroom.detect.proof.base import recipe_of
 from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.remedies import find_remedy
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import with_findings
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import with_findings
 
 
 def with_checks(project: Project, checks: list[Check]) -> Project:

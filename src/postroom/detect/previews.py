@@ -14,7 +14,7 @@ from postroom.detect.remedies import find_error
 from postroom.detect.steps import TrialSteps
 from postroom.verify.preview.camera import find_obstacle, photograph
 from postroom.verify.preview.model import Session
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 FORMAT = """\
 [preview]  # only for a web application: how it starts for screenshots, after the checks' setup

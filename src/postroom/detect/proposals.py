@@ -15,7 +15,7 @@ from postroom.detect.ci.model import Notes, Unusable
 from postroom.detect.ci.roles import examine
 from postroom.detect.parts import Location, ProjectPart, find_enclosing, folder_of, is_within
 from postroom.detect.toolbox import Toolbox
-from postroom.verify.recipe import Recipe, is_test
+from postroom.verify.recipes.recipe import Recipe, is_test
 from postroom.verify.testing import scripts
 
 _SECONDARY_JOB = re.compile(

@@ -19,8 +19,8 @@ from postroom.detect.proof.prover import Proof, Prover
 from postroom.detect.proposals import CheckProposer, Options, Proposal
 from postroom.detect.steps import TrialSteps
 from postroom.detect.survey import Survey
-from postroom.verify.recipe import Origin, Recipe, essence_of
-from postroom.verify.recipe_sources import with_findings
+from postroom.verify.recipes.recipe import Origin, Recipe, essence_of
+from postroom.verify.recipes.recipe_sources import with_findings
 
 MAX_PARTS = 12
 

@@ -27,14 +27,14 @@ from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.verify import mutation
-from postroom.verify.check_workspace import HOME
-from postroom.verify.conditions import conditions_of
+from postroom.verify.environment.check_workspace import HOME
+from postroom.verify.environment.conditions import conditions_of
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import resolve_recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import resolve_recipe
 from postroom.verify.results import Results, digest
-from postroom.verify.verifier import Verifier
 
 
 class TrialProgress(Progress):

@@ -15,7 +15,7 @@ from postroom.git import objects
 from postroom.git.listings import Listings
 from postroom.verify.ci_record import OTHER_CI_PATHS
 from postroom.verify.evidence.declarations import declares_tests, is_source
-from postroom.verify.recipe import Recipe, is_test
+from postroom.verify.recipes.recipe import Recipe, is_test
 
 _TEST_SUFFIX = re.compile(r"\.(test|spec)\.\w+$")
 _TASK_FILES = ("tox.", "noxfile.", "hatch.", "Makefile", "justfile", "Taskfile", "Dockerfile", "docker-compose")

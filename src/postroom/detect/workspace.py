@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from postroom.verify.check_workspace import CheckWorkspace
-from postroom.verify.recipe import Recipe
+from postroom.verify.environment.check_workspace import CheckWorkspace
+from postroom.verify.recipes.recipe import Recipe
 
 
 class TrialWorkspace(CheckWorkspace):

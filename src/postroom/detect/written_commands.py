@@ -6,7 +6,7 @@ from postroom.core.checks import Check
 from postroom.detect.proof.base import has_failed, tally_of
 from postroom.detect.proof.prover import Prover
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 
 def find_faults(prover: Prover, recipe: Recipe) -> list[str]:

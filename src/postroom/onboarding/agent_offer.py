@@ -7,7 +7,7 @@ from postroom.detect.model import Budget, TrialOutcome
 from postroom.onboarding import accounts, sandboxing, summary
 from postroom.onboarding.dialog import Dialog
 from postroom.runners.configuration.variants import name_of, variants
-from postroom.verify.project_file import render
+from postroom.verify.recipes.project_file import render
 
 
 def offer(

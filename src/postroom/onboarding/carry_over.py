@@ -9,7 +9,7 @@ from postroom.core.checks import MAX_CHECKS, REPORT, Check, port_of
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.roles import examine
 from postroom.detect.model import PartResult
-from postroom.verify.project import Project
+from postroom.verify.recipes.project import Project
 from postroom.verify.testing.commands import without_report
 
 

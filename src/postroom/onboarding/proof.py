@@ -18,8 +18,8 @@ from postroom.onboarding.trial_process import run_trial
 from postroom.runners.configuration.environment import Secrets, reserve_for_servers
 from postroom.runners.configuration.variants import config_of, tried_commands, variants
 from postroom.verify.causes import end_with_cause
-from postroom.verify.project import FILE
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import FILE
+from postroom.verify.recipes.recipe import Recipe
 
 SHOWN_LINES = 20
 """How many lines of output the failed parts share."""

@@ -14,8 +14,8 @@ from postroom.git.repository import Git, Repository
 from postroom.runners.configuration.environment import Secrets
 from postroom.sandbox import secret_files
 from postroom.sandbox.redaction import Redactor, find_in_setting, is_placeholder
-from postroom.verify import project_file
-from postroom.verify.project import FILE, RECIPE_SETTINGS, Project
+from postroom.verify.recipes import project_file
+from postroom.verify.recipes.project import FILE, RECIPE_SETTINGS, Project
 
 _PATH = re.compile(r"(?:(?<![\w.)}/*~-])|(?<=file://)|(?<=sqlite:///)|(?<= -[IL]))/[\w.@+-]+/[\w./@+-]+")
 _ON_EVERY_MACHINE = re.compile(r"/(bin|dev(?!/shm/)|etc|proc|usr/(bin|include|lib|share))(/|$)")

@@ -17,9 +17,9 @@ from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.onboarding.sharing import read_project, recipe_of
 from postroom.runners.configuration.environment import Secrets
 from postroom.runners.configuration.variants import commands_of
-from postroom.verify.project import Project
-from postroom.verify.provisional import is_superseded
-from postroom.verify.recipe_sources import overrides_of
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.provisional import is_superseded
+from postroom.verify.recipes.recipe_sources import overrides_of
 
 
 @dataclass(frozen=True, kw_only=True)

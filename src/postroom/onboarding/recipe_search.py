@@ -10,10 +10,10 @@ from postroom.onboarding import proof
 from postroom.onboarding.carry_over import carry_over
 from postroom.onboarding.dialog import Dialog
 from postroom.onboarding.sharing import read_project, recipe_of
-from postroom.verify.project import RECIPE_SETTINGS, Project
-from postroom.verify.project_file import render
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import overrides_of, resolve_recipe
+from postroom.verify.recipes.project import RECIPE_SETTINGS, Project
+from postroom.verify.recipes.project_file import render
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import overrides_of, resolve_recipe
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -14,8 +14,8 @@ from postroom.programs import KNOWN, Program, program_for
 from postroom.runners.configuration.limits import NO_LIMITS, Capacity, MachineLimits
 from postroom.runners.configuration.variants import commands_of, program_of, variants, written_settings
 from postroom.sources.settings import Source
-from postroom.verify.project import RECIPE_SETTINGS, Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import RECIPE_SETTINGS, Project
+from postroom.verify.recipes.recipe import Recipe
 
 NEWER_FOR_RUNNER = {
     "reuse_workspace": True,

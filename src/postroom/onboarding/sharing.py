@@ -13,10 +13,10 @@ from postroom.onboarding.recipe_file import RecipeFile
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.runners.configuration.environment import Secrets
 from postroom.runners.configuration.variants import commands_of
-from postroom.verify import provisional
-from postroom.verify.project import FILE, Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import resolve_recipe
+from postroom.verify.recipes import provisional
+from postroom.verify.recipes.project import FILE, Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import resolve_recipe
 
 COMMAND = "postroom init --update --write-recipe"
 

@@ -10,7 +10,7 @@ from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict
 from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Rows, one_line
 from postroom.runners.configuration.permissions import describe_permissions
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 SHOWN_TESTS = 5
 MAX_COMMAND = 120

@@ -6,7 +6,7 @@ from postroom.core.settings import Runner
 from postroom.onboarding.accounts import variables_of
 from postroom.onboarding.dialog import Rows
 from postroom.sandbox.tools import Tool, ToolProvider, requests_of
-from postroom.verify.recipe import Recipe, needs_of
+from postroom.verify.recipes.recipe import Recipe, needs_of
 
 
 def describe_consent(data: Path) -> tuple[str, str]:

@@ -7,11 +7,11 @@ from dataclasses import replace
 from postroom.git.edits import commit_with
 from postroom.git.repository import Git
 from postroom.review.intake import ReviewTest
-from postroom.verify.check_workspace import CheckWorkspace
+from postroom.verify.environment.check_workspace import CheckWorkspace
 from postroom.verify.evidence.tally import Tally, Test
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult, Instrument
 from postroom.verify.testing.model import SuiteReport
-from postroom.verify.verifier import Verifier
 
 TIME_LIMIT_S = 300
 MAX_OUTPUT = 3000

@@ -12,7 +12,7 @@ from postroom.review.intake import ReviewTest
 from postroom.review.opinions import shorten
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.wording import SHOWN_REMARK
-from postroom.verify.verifier import Verifier
+from postroom.verify.execution.verifier import Verifier
 
 ADVICE = (
     "Postroom adds each of these tests that your work makes pass. To run one yourself, write it to its path. If the "

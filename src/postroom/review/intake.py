@@ -8,7 +8,7 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.declarations import is_source
 from postroom.verify.inventory import parents
-from postroom.verify.recipe import Recipe, is_test
+from postroom.verify.recipes.recipe import Recipe, is_test
 
 MAX_TEST_BYTES = 16_000
 MAX_PATH = 200

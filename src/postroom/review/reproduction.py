@@ -16,12 +16,12 @@ from postroom.verify.change_check import CheckedChange
 from postroom.verify.coverage.escapes import COPY
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.coverage.measuring import instrument_for
-from postroom.verify.hangs import hang_limit_s
+from postroom.verify.execution.hangs import hang_limit_s
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.inventory import parents
 from postroom.verify.model import CheckResult, Instrument, Measurement
-from postroom.verify.recipe import covers, is_test
+from postroom.verify.recipes.recipe import covers, is_test
 from postroom.verify.runs import Tree
-from postroom.verify.verifier import Verifier
 
 REPEATS = 2
 """On each side. A test that fails half of the time then gets through once in 64 reviews."""

@@ -18,8 +18,8 @@ from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.needs import NO_NEEDS
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.model import Finding
-from postroom.verify.recipe import Recipe
-from postroom.verify.verifier import Verifier
+from postroom.verify.execution.verifier import Verifier
+from postroom.verify.recipes.recipe import Recipe
 
 FOLDER = "reviewer"
 

@@ -41,7 +41,7 @@ from postroom.runners.workspaces.free_space import make_room
 from postroom.runners.workspaces.workspace import check_copy_paths
 from postroom.sandbox import bubblewrap
 from postroom.sandbox.wrapper import SHARED_SOCKET, share_socket
-from postroom.verify.project import RUNNER_SETTINGS
+from postroom.verify.recipes.project import RUNNER_SETTINGS
 
 ACCOUNTS_EVERY_S = 60.0
 GAPS_EVERY_S = 60.0

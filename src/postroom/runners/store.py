@@ -14,8 +14,8 @@ from postroom.runners.configuration.budget import DailyBudget
 from postroom.runners.configuration.variants import name_of
 from postroom.runners.job import Inherited, Job, base_holder_of
 from postroom.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 
 PAUSE_MS = 900_000
 """The length of a pause without a reset time."""

@@ -35,7 +35,7 @@ from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.model import Interrupted
 from postroom.sandbox.redaction import Redactor
-from postroom.verify.executor import FULL_DISK
+from postroom.verify.execution.executor import FULL_DISK
 
 
 def main(run_id: str, *, was_killed: bool) -> None:

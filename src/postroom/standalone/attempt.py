@@ -9,13 +9,13 @@ from postroom.git.limits import some_of
 from postroom.onboarding.dialog import Dialog
 from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import CheckedChange
-from postroom.verify.check_workspace import CheckWorkspace
+from postroom.verify.environment.check_workspace import CheckWorkspace
 from postroom.verify.evidence.declarations import is_source
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import is_test
-from postroom.verify.report import ChangeReport
+from postroom.verify.recipes.recipe import is_test
+from postroom.verify.reporting.report import ChangeReport
 from postroom.verify.testing.commands import without_report
 
 

@@ -28,10 +28,10 @@ from postroom.standalone.timing import StepTimer
 from postroom.standalone.transcript import Transcript
 from postroom.verify.api import lock_workspace, open_change
 from postroom.verify.change_check import CheckedChange
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import resolve_recipe
-from postroom.verify.report import ChangeReport
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import resolve_recipe
+from postroom.verify.reporting.report import ChangeReport
 
 MAX_WAIT_S = 4 * 3600
 _FOR_BLIND_CHECK = (

@@ -9,7 +9,7 @@ from postroom.git.repository import GitError, Repository
 from postroom.runners.configuration.environment import Secrets, reserve_for_servers
 from postroom.runners.configuration.limits import MachineLimits
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.verify.project import RUNNER_SETTINGS
+from postroom.verify.recipes.project import RUNNER_SETTINGS
 
 if TYPE_CHECKING:
     from postroom.core.settings import Runner, Settings

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from postroom.verify.evidence.model import Finding
-from postroom.verify.report import ChangeReport
+from postroom.verify.reporting.report import ChangeReport
 
 MAX_ANNOTATIONS = 10
 """GitHub drops a step's further annotations of the same level."""

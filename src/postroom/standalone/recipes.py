@@ -22,9 +22,9 @@ from postroom.verify.causes import end_with_cause
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.ci_record import CiProofs, read_ids
 from postroom.verify.evidence.model import Base
-from postroom.verify.project import FILE
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import overrides_of, with_findings
+from postroom.verify.recipes.project import FILE
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import overrides_of, with_findings
 from postroom.verify.results import digest
 
 SHOWN_LINES = 15

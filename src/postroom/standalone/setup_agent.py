@@ -16,7 +16,7 @@ from postroom.programs import KNOWN
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.shell import Shell
 from postroom.standalone.configuration import Configuration
-from postroom.verify.project import FILE
+from postroom.verify.recipes.project import FILE
 
 _KEEP_ONLY_HEAD = """
 set -e

@@ -19,13 +19,13 @@ from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.wrapper import SHARED_SOCKET
 from postroom.verify.change_check import ChangeToCheck, CheckedChange, check_change, merge_change
-from postroom.verify.check_workspace import HOME, CheckWorkspace
+from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base
-from postroom.verify.project import FILE, BrokenProject, Project
-from postroom.verify.recipe import Recipe, needs_of
-from postroom.verify.report import ChangeReport
+from postroom.verify.execution.verifier import Verifier
+from postroom.verify.recipes.project import FILE, BrokenProject, Project
+from postroom.verify.recipes.recipe import Recipe, needs_of
+from postroom.verify.reporting.report import ChangeReport
 from postroom.verify.results import Results, digest
-from postroom.verify.verifier import Verifier
 
 
 def verify(

@@ -4,8 +4,8 @@ from postroom.verify.causes import find_cause
 from postroom.verify.evidence.comparison import FEW_FAILURES_SHARE, has_many_failures
 from postroom.verify.evidence.model import Base
 from postroom.verify.evidence.tally import Tally
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult, Verification
-from postroom.verify.verifier import Verifier
 
 MAX_REASON = 500
 NOT_FOUND = 127

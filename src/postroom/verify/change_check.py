@@ -7,18 +7,18 @@ from postroom.git.merging import MergeConflict, merge_commit
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox import secret_files
 from postroom.sandbox.shell import Shell
-from postroom.verify.assessment import Assessment
 from postroom.verify.coverage.lines import list_instruments
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.facts import ChangeToCheck as ChangeToCheck
 from postroom.verify.evidence.facts import Doubt
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.evidence.observations import Observations
-from postroom.verify.executor import Instruments
+from postroom.verify.execution.executor import Instruments
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
 from postroom.verify.plan.decide import next_run
 from postroom.verify.plan.perform import perform, read_changed_sources, read_facts
-from postroom.verify.verifier import Verifier
+from postroom.verify.reporting.assessment import Assessment
 
 
 @dataclass

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from postroom.core.files import write_atomically
 from postroom.git.repository import Git, Repository
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.results import KEEP_FAILURE_S, digest
 
 CI_PATHS = (".github/workflows", ".gitea/workflows", ".forgejo/workflows", ".gitlab-ci.yml")

@@ -7,7 +7,7 @@ from typing import Any, Literal, NamedTuple, Protocol
 
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.model import CommandResult
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.testing.linters import Diagnostic
 from postroom.verify.testing.model import Case, SuiteReport
 

@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 
 from postroom.core.untrusted import UntrustedFolder
-from postroom.verify.setups import is_manifest
+from postroom.verify.environment.setups import is_manifest
 
 Edit = Callable[[str, bytes], bytes]
 """Gets a file's path and content, and returns the broken content."""

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import NamedTuple
 
-from postroom.verify.executor import Selection
+from postroom.verify.execution.executor import Selection
 from postroom.verify.model import CheckResult
 from postroom.verify.watching.watch import Sample
 

@@ -13,7 +13,7 @@ from postroom.core.settings import Runner
 from postroom.onboarding.sharing import recipe_of
 from postroom.runners.configuration.gaps import find_gaps
 from postroom.runners.rechecks import reproving
-from postroom.verify.project import FILE
+from postroom.verify.recipes.project import FILE
 from processes import wait_until
 from requirements import require
 from standins.forges.driver import git

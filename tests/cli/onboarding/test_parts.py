@@ -15,9 +15,9 @@ from postroom.onboarding.credentials import Credential
 from postroom.onboarding.plan import Plan
 from postroom.onboarding.recipe_planner import RecipePlanner
 from postroom.onboarding.sharing import recipe_of
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import resolve_recipe, with_findings
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import resolve_recipe, with_findings
 from standins.forges.driver import git
 
 

@@ -9,7 +9,7 @@ from detect.projects import SHOP
 from postroom.core.settings import Runner
 from postroom.onboarding.sharing import recipe_of
 from postroom.runners.configuration.gaps import find_gaps
-from postroom.verify.project import FILE
+from postroom.verify.recipes.project import FILE
 from standins.forges.driver import git
 
 WRITE = ("--no-trial", "--no-sandbox", "--write-recipe")

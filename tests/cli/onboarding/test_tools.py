@@ -6,7 +6,7 @@ from postroom.core.checks import Check
 from postroom.core.settings import Runner
 from postroom.onboarding.startup import find_browser_obstacle
 from postroom.onboarding.tools import describe_dropped
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 from requirements import require
 from sandbox.support import write_script
 from standins.conda_channel import CondaChannel

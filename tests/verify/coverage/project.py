@@ -14,8 +14,8 @@ from postroom.verify.evidence.model import Base
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.plan.decide import next_run
 from postroom.verify.plan.perform import perform, read_facts
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.runs import Tree
 
 CATEGORIES = ("run", "not_run", "not_measured", "no_code")

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from postroom.verify.project import Project
+from postroom.verify.recipes.project import Project
 from verify.coverage.project import CATEGORIES, lines_in
 
 NAMES = ["cart.py", "größe x.js", "api/cart.go", "a\tb.ts", "cart.rs", "cart.html", "README.md", "uv.lock"]

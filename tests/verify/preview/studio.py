@@ -12,12 +12,12 @@ from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
-from postroom.verify.check_workspace import HOME, CheckWorkspace
+from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.preview.camera import photograph
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.results import Results
-from postroom.verify.verifier import Verifier
 from requirements import require
 from runners.repositories import make_repository, sh
 

@@ -9,7 +9,7 @@ from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.unconfined import Unconfined
-from postroom.verify.check_command import CheckCommand
+from postroom.verify.execution.check_command import CheckCommand
 
 VARIABLES = {"CGO_ENABLED": "0", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "npm_config_update_notifier": "false"}
 

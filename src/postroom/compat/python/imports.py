@@ -45,6 +45,12 @@ REGROUPED = {
     ("runners.", "runners.rechecks"): "base_pauses proof_process recheck_model recheck_process rechecking reproving",
     ("runners.", "runners.active"): "reports run_secrets steering takes verifying",
     ("runners.", "runners.status"): "logs obstacles views visibility",
+    ("verify.", "verify.recipes"): "project project_file provisional recipe recipe_sources",
+    ("verify.", "verify.environment"): "base_cache caches check_workspace conditions environments inputs "
+    "setup_record setups",
+    ("verify.", "verify.execution"): "check_command executor flaky hangs verifier",
+    ("verify.", "verify.plan"): "early_tests",
+    ("verify.", "verify.reporting"): "assessment markdown report summary text",
 }
 MOVED_MODULES = {
     **{old + name: f"{new}.{name}" for (old, new), names in REGROUPED.items() for name in names.split()},

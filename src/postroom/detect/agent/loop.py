@@ -15,7 +15,7 @@ from postroom.detect.model import Budget, TrialOutcome
 from postroom.detect.proof.prover import Prover
 from postroom.sandbox.channel import Channel, Request
 from postroom.sandbox.model import Interrupted
-from postroom.verify.project import FILE, MAX_BYTES
+from postroom.verify.recipes.project import FILE, MAX_BYTES
 
 MAX_TURNS = 8
 POLL_S = 0.1

@@ -9,8 +9,8 @@ from postroom.detect.model import Budget, PartResult, TrialOutcome
 from postroom.detect.proof.account import list_files, list_names
 from postroom.detect.proof.ci_steps import name_of
 from postroom.detect.proof.prover import Prover
-from postroom.verify.project import FILE
-from postroom.verify.project_file import render
+from postroom.verify.recipes.project import FILE
+from postroom.verify.recipes.project_file import render
 
 MAX_OUTPUT = 8000
 """Of the failed commands together. Agent programs cut a long result."""

@@ -10,9 +10,9 @@ from postroom.detect.model import TrialOutcome
 from postroom.detect.outcomes import conclude
 from postroom.detect.proof.base import describe_failure
 from postroom.detect.proof.prover import Prover
-from postroom.verify.project import FILE, Project
-from postroom.verify.recipe import Recipe, needs_of
-from postroom.verify.recipe_sources import with_findings
+from postroom.verify.recipes.project import FILE, Project
+from postroom.verify.recipes.recipe import Recipe, needs_of
+from postroom.verify.recipes.recipe_sources import with_findings
 from postroom.verify.results import digest
 
 

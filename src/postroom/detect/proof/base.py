@@ -12,10 +12,10 @@ from postroom.detect.parts import folder_of, is_within
 from postroom.detect.steps import TrialSteps
 from postroom.verify.evidence.comparison import Comparison, TreeResult
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.executor import blame_setups
+from postroom.verify.execution.executor import blame_setups
 from postroom.verify.model import CheckResult, Verification
-from postroom.verify.project import Project
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.project import Project
+from postroom.verify.recipes.recipe import Recipe
 
 
 class CheckRun(NamedTuple):

@@ -17,7 +17,7 @@ from postroom.detect.proof import arguments
 from postroom.detect.proof.account import Account
 from postroom.git.listings import Listings
 from postroom.git.repository import Git
-from postroom.verify.recipe import Recipe, is_test, reason_to_leave_out
+from postroom.verify.recipes.recipe import Recipe, is_test, reason_to_leave_out
 from postroom.verify.shell_syntax import find_programs
 from postroom.verify.testing import scripts
 

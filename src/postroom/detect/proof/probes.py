@@ -16,9 +16,9 @@ from postroom.git.edits import commit_edited
 from postroom.sandbox.model import Interrupted
 from postroom.verify import mutation
 from postroom.verify.evidence.imports import Imports
-from postroom.verify.executor import Enclosure
+from postroom.verify.execution.executor import Enclosure
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import Recipe, covers, essence_of
+from postroom.verify.recipes.recipe import Recipe, covers, essence_of
 from postroom.verify.results import digest
 from postroom.verify.testing.commands import without_report
 

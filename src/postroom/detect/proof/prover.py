@@ -17,7 +17,7 @@ from postroom.detect.remedies import as_sentence
 from postroom.detect.steps import TrialSteps
 from postroom.detect.survey import Survey
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import Recipe, covers, essence_of
+from postroom.verify.recipes.recipe import Recipe, covers, essence_of
 from postroom.verify.results import digest
 from postroom.verify.testing.commands import without_report
 

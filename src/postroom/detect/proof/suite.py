@@ -22,7 +22,7 @@ from postroom.detect.survey import Survey
 from postroom.verify.evidence.declarations import find_tests
 from postroom.verify.evidence.files import is_mixin
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.recipe import Recipe, reason_to_leave_out
+from postroom.verify.recipes.recipe import Recipe, reason_to_leave_out
 
 UNEXPLAINED = "Test files that no check was seen to run, and that have no reason in `left_out`"
 UNRECORDED = "Their check left no record of its test files, so it is not known whether these ran"

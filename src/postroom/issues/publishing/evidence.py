@@ -10,8 +10,8 @@ from postroom.issues.pulls.model import PullVerdict
 from postroom.runners.model import Run, list_authors
 from postroom.sandbox import browser_hosts
 from postroom.verify.evidence.model import VERDICTS, Finding
-from postroom.verify.markdown import render
-from postroom.verify.summary import MARKS
+from postroom.verify.reporting.markdown import render
+from postroom.verify.reporting.summary import MARKS
 
 START = "<!-- postroom evidence -->"
 END = "<!-- /postroom evidence -->"

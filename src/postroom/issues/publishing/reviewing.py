@@ -14,8 +14,8 @@ from postroom.issues.results import clip, read_review
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
 from postroom.verify.evidence.model import Finding
-from postroom.verify.markdown import fold
-from postroom.verify.summary import MARKS
+from postroom.verify.reporting.markdown import fold
+from postroom.verify.reporting.summary import MARKS
 
 MAX_LINE_COMMENTS = 50
 """Further remarks are listed in a comment, since forges limit how fast an account may write."""

@@ -11,7 +11,7 @@ from postroom.issues.results import MAX_REASON, clip, summary_of
 from postroom.queue.todos.model import Todo
 from postroom.runners.gates.model import Gate
 from postroom.runners.model import TAKE, Run
-from postroom.verify.markdown import fold
+from postroom.verify.reporting.markdown import fold
 
 EXCERPT_LINES = 25
 MAX_EXCERPT = 2000

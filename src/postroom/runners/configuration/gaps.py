@@ -13,10 +13,10 @@ from postroom.runners.configuration.variants import commands_of, isolation_of, t
 from postroom.sandbox import services, toolchain
 from postroom.sandbox.tools import ToolProvider, requests_of
 from postroom.verify.ci_record import CiChange, CiProofs
-from postroom.verify.project import FILE, BrokenProject
-from postroom.verify.provisional import is_provisional
-from postroom.verify.recipe import Recipe, needs_of
-from postroom.verify.recipe_sources import read_recipe
+from postroom.verify.recipes.project import FILE, BrokenProject
+from postroom.verify.recipes.provisional import is_provisional
+from postroom.verify.recipes.recipe import Recipe, needs_of
+from postroom.verify.recipes.recipe_sources import read_recipe
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,7 @@ from postroom.runners.job import RunnerConfig
 from postroom.sandbox.config import folders_of
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.kinds import isolation_for
-from postroom.verify.project import RUNNER_SETTINGS
+from postroom.verify.recipes.project import RUNNER_SETTINGS
 
 
 def variants(runner: Runner) -> list[Runner]:

@@ -29,12 +29,12 @@ from postroom.verify.api import build_verifier, require_isolation
 from postroom.verify.base_health import check_base, find_breakage
 from postroom.verify.change_check import check_change, try_merge
 from postroom.verify.evidence.model import Base, Finding
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
 from postroom.verify.preview import pairs
-from postroom.verify.project import BrokenProject
-from postroom.verify.recipe_sources import read_recipe
+from postroom.verify.recipes.project import BrokenProject
+from postroom.verify.recipes.recipe_sources import read_recipe
 from postroom.verify.results import Results, digest
-from postroom.verify.verifier import Verifier
 
 MAX_PROBLEM = 300
 

@@ -18,9 +18,9 @@ from postroom.runners.rechecks.rechecking import Rechecker, run_process
 from postroom.runners.scheduling.scheduler import Scheduler
 from postroom.sandbox.variables import is_model_key
 from postroom.verify.ci_record import CiProofs
-from postroom.verify.project import BrokenProject
-from postroom.verify.recipe import Recipe
-from postroom.verify.recipe_sources import read_recipe
+from postroom.verify.recipes.project import BrokenProject
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import read_recipe
 from postroom.verify.results import KEEP_FAILURE_S
 
 FIRST_WAIT_S = 10.0

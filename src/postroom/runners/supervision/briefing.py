@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from postroom.programs.markdown import fenced
 from postroom.verify.evidence.model import Base, Finding
-from postroom.verify.text import render
+from postroom.verify.reporting.text import render
 
 
 def describe_report(findings: Sequence[Finding], commit: str, base: Base) -> str:

@@ -15,11 +15,11 @@ from postroom.runners.workspaces import disk, rewrites
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Contacts
 from postroom.verify.change_check import ChangeToCheck, CheckedChange, instruments_for
-from postroom.verify.check_workspace import HOME, CheckWorkspace
-from postroom.verify.early_tests import explain_early_failures
+from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base, Finding
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
-from postroom.verify.verifier import Verifier
+from postroom.verify.plan.early_tests import explain_early_failures
 
 SHOWN_IGNORED = 20
 

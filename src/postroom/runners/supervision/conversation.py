@@ -17,7 +17,7 @@ from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.shell import Shell
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 SILENCE_LIMIT_S = 900
 """Agent programs print nothing during a tool call, which may take ten minutes."""

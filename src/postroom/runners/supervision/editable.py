@@ -10,8 +10,8 @@ from posixpath import join
 from urllib.parse import unquote, urlsplit
 
 from postroom.core.untrusted import UntrustedFolder
-from postroom.verify.recipe import needs_of
-from postroom.verify.verifier import Verifier
+from postroom.verify.execution.verifier import Verifier
+from postroom.verify.recipes.recipe import needs_of
 
 MAX_RECORD_BYTES = 64 * 1024
 _MANIFESTS = ("pyproject.toml", "setup.py")

@@ -11,9 +11,9 @@ from postroom.runners.workspaces.setups import SetupKey
 from postroom.runners.workspaces.state import Setup
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sandbox.isolation import Area
-from postroom.verify.inputs import CLOCK_TICK_S, ReadWatcher
-from postroom.verify.recipe import Recipe
-from postroom.verify.setups import reason_to_repeat
+from postroom.verify.environment.inputs import CLOCK_TICK_S, ReadWatcher
+from postroom.verify.environment.setups import reason_to_repeat
+from postroom.verify.recipes.recipe import Recipe
 
 
 class InPlaceWorkspace:

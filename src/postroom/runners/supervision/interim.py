@@ -20,7 +20,7 @@ from postroom.sandbox.cleanup import beside_command, end_processes
 from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.model import Finding
-from postroom.verify.text import render
+from postroom.verify.reporting.text import render
 
 MAX_REPORT = 20_000
 """Agent programs cut a longer result themselves, or put it into a file."""

@@ -9,7 +9,7 @@ from postroom.runners.workspaces.workspace import Prepared
 from postroom.sandbox.model import Interrupted
 from postroom.verify.base_health import check_base
 from postroom.verify.evidence.model import Base
-from postroom.verify.verifier import Verifier
+from postroom.verify.execution.verifier import Verifier
 
 
 class Lookahead:

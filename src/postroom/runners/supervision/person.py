@@ -28,7 +28,7 @@ from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.sandbox.model import ExecuteRequest, Interrupted, Limits, Log, Observer
 from postroom.sandbox.shell import MAX_COMMAND_OUTPUT, Shell, describe_refusal
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 LIMIT_S = 24 * 3600
 """How long a session may last, and how long a question waits."""

@@ -11,9 +11,9 @@ from postroom.runners.workspaces.workspace import Prepared
 from postroom.sandbox.shell import Shell
 from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.model import Finding
-from postroom.verify.executor import Instruments
+from postroom.verify.execution.executor import Instruments
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult, Verification
-from postroom.verify.verifier import Verifier
 
 
 class RunPlacement:

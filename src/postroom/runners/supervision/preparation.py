@@ -30,14 +30,14 @@ from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.lookup import CommandLookup
 from postroom.sandbox.shell import Shell
 from postroom.verify.base_health import check_base, find_breakage
-from postroom.verify.conditions import versions_of
+from postroom.verify.environment.conditions import versions_of
 from postroom.verify.evidence.model import Base
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult
-from postroom.verify.project import BrokenProject
-from postroom.verify.recipe import Recipe, needs_of
-from postroom.verify.recipe_sources import read_recipe
+from postroom.verify.recipes.project import BrokenProject
+from postroom.verify.recipes.recipe import Recipe, needs_of
+from postroom.verify.recipes.recipe_sources import read_recipe
 from postroom.verify.results import Results
-from postroom.verify.verifier import Verifier
 
 _QUARANTINE = (
     "This branch has code from a fork, so neither you nor the checks get the project's secrets or local settings. "

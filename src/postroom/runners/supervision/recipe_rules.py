@@ -7,7 +7,7 @@ from postroom.core.checks import port_of
 from postroom.core.preview import Preview
 from postroom.runners.job import Start
 from postroom.sandbox.needs import AGENT_VARIABLE
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.testing.commands import without_report
 
 _CLEAN = " The checks run in a clean checkout of your commit, without ignored files or anything you installed."

@@ -20,7 +20,7 @@ from postroom.runners.workspaces import setups
 from postroom.runners.workspaces.removal import TRASH
 from postroom.runners.workspaces.workspace import IDLE, METADATA, Workspace
 from postroom.sandbox.config import folders_of
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 MAX_IDLE_S = 30 * 86_400
 """Also ends the workspaces of runners that were renamed or removed."""

@@ -1,6 +1,6 @@
 """The records of setup in an agent's workspace, with which the next agent can start there at once.
 
-No verdict relies on this alone: before a check, `verify.setups.reason_to_repeat` decides.
+No verdict relies on this alone: before a check, `verify.environment.setups.reason_to_repeat` decides.
 """
 
 import os
@@ -16,7 +16,7 @@ from postroom.git.generated import is_environment, untouched
 from postroom.git.raw_diff import read_raw_diff
 from postroom.git.repository import GitError
 from postroom.runners.workspaces.state import Setup, WorkspaceState
-from postroom.verify.setups import has_manifest
+from postroom.verify.environment.setups import has_manifest
 
 
 class SetupKey(NamedTuple):

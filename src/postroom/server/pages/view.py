@@ -39,7 +39,7 @@ from postroom.server.monitoring.model import Status
 from postroom.server.pages import markdown
 from postroom.server.pages.task_runners import TaskRunner, list_task_runners
 from postroom.server.services import Services
-from postroom.verify.summary import Summary, fold_notes
+from postroom.verify.reporting.summary import Summary, fold_notes
 
 FOLDER = Path(__file__).parent
 HEADERS = {

@@ -14,7 +14,7 @@ from postroom.verify.coverage.languages import language_of
 from postroom.verify.coverage.measuring import is_as_good, runnable_files
 from postroom.verify.coverage.sources import Source
 from postroom.verify.model import CheckResult, Measurement, Verification
-from postroom.verify.recipe import Recipe, covers
+from postroom.verify.recipes.recipe import Recipe, covers
 from postroom.verify.runs import FinishedRun, Run, Tree, find_finished
 from postroom.verify.testing.scripts import runs_tests
 

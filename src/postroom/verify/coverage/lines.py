@@ -16,10 +16,10 @@ from postroom.verify.coverage.measuring import (
 )
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.coverage.sources import Source
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Instrument, Measurement, Verification
-from postroom.verify.recipe import Recipe, covers
+from postroom.verify.recipes.recipe import Recipe, covers
 from postroom.verify.runs import FinishedRun, Run, Tree, find_finished
-from postroom.verify.verifier import Verifier
 
 
 def list_measurable(sources: Sequence[Source]) -> dict[str, int]:

@@ -14,14 +14,14 @@ from postroom.verify.coverage import launchers
 from postroom.verify.coverage.escapes import UNMEASURED, has_read_checkout, read_escapes
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.languages import language_of
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult, Instrument, Measurement, Verification
-from postroom.verify.recipe import covers
+from postroom.verify.recipes.recipe import covers
 from postroom.verify.results import digest
 from postroom.verify.runs import Tree
 from postroom.verify.testing import text
 from postroom.verify.testing.model import SuiteReport
 from postroom.verify.testing.paths import Paths
-from postroom.verify.verifier import Verifier
 from postroom.verify.watching import watch as watching
 
 _OUTPUT = "output"

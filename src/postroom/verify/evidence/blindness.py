@@ -9,8 +9,8 @@ from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.observations import Observations
-from postroom.verify.flaky import count_failures
-from postroom.verify.recipe import is_checked, is_test
+from postroom.verify.execution.flaky import count_failures
+from postroom.verify.recipes.recipe import is_checked, is_test
 from postroom.verify.runs import Run, Tree
 from postroom.verify.watching.records import LATER_RUN
 

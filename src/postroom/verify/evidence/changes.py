@@ -11,11 +11,11 @@ from postroom.git.raw_diff import FileChange, read_raw_diff
 from postroom.git.repository import Git
 from postroom.verify.coverage.languages import has_no_code, language_of
 from postroom.verify.coverage.syntax import read_outline
+from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence.declarations import declares_tests, is_source
 from postroom.verify.evidence.roles import CommitFiles, select_tests
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import Recipe, is_test
-from postroom.verify.setups import is_manifest
+from postroom.verify.recipes.recipe import Recipe, is_test
 
 
 @dataclass(frozen=True)

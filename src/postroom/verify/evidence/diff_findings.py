@@ -5,14 +5,14 @@ from collections import Counter
 from collections.abc import Collection
 
 from postroom.verify.coverage.languages import grammar_of
+from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence import manifests
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import find_edited_inline_tests, is_source
 from postroom.verify.evidence.expectations import find_lost_expectations
 from postroom.verify.evidence.line_findings import list_entries
 from postroom.verify.evidence.model import Finding, Kind, title_of
-from postroom.verify.recipe import Recipe, scripts_of
-from postroom.verify.setups import is_manifest
+from postroom.verify.recipes.recipe import Recipe, scripts_of
 
 _BLANK_OR_IMPORT = re.compile(r"$|import |from \S+ import |(const|let|var) .*= require\(")
 _ASSERTION = re.compile(r"(?i)\s*+(?!#|//).*(assert|expect|should)")

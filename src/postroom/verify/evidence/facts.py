@@ -8,6 +8,7 @@ from typing import Literal
 
 from postroom.verify.coverage.diff import FileDiff
 from postroom.verify.coverage.sources import Source
+from postroom.verify.environment.setups import is_test_module
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import Declarations, declares_tests, is_source, only_adds_tests
 from postroom.verify.evidence.diff_findings import DiffReading
@@ -16,8 +17,7 @@ from postroom.verify.evidence.imports import Imports
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import Verification
-from postroom.verify.recipe import Recipe, covers, scripts_of
-from postroom.verify.setups import is_test_module
+from postroom.verify.recipes.recipe import Recipe, covers, scripts_of
 from postroom.verify.testing.model import SuiteReport
 
 Doubt = Literal["guessed", "written"] | None

@@ -2,7 +2,7 @@
 
 import re
 
-from postroom.verify.recipe import Recipe, is_test
+from postroom.verify.recipes.recipe import Recipe, is_test
 
 _NO_BUILTIN = r"(?!'(NoneType|bool|int|float|str|bytes|list|tuple|dict|set|generator)')"
 _MISSING_API = re.compile(

@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal
 
+from postroom.verify.environment.setups import is_test_module
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import declares_tests, find_tests
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.recipe import Recipe, covers, is_checked, reason_to_leave_out
-from postroom.verify.setups import is_test_module
+from postroom.verify.recipes.recipe import Recipe, covers, is_checked, reason_to_leave_out
 
 
 @dataclass(frozen=True)

@@ -5,14 +5,14 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from postroom.core.checks import Check
-from postroom.verify import flaky
 from postroom.verify.coverage.lines import LineSurvey
 from postroom.verify.evidence.comparison import Comparison, TreeResult
 from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.samples import Sampler
 from postroom.verify.evidence.tally import Tally
+from postroom.verify.execution import flaky
 from postroom.verify.model import CheckResult, Verification
-from postroom.verify.recipe import covers
+from postroom.verify.recipes.recipe import covers
 from postroom.verify.runs import FinishedRun, Tree
 
 

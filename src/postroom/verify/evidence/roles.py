@@ -9,10 +9,10 @@ from postroom.git import objects
 from postroom.git.listings import Listings
 from postroom.git.repository import Git
 from postroom.verify.coverage.languages import is_auxiliary, language_of
+from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence.declarations import declares_tests, is_source
 from postroom.verify.evidence.imports import Imports
-from postroom.verify.recipe import Recipe, is_test, patterns_for_tests, scripts_of
-from postroom.verify.setups import is_manifest
+from postroom.verify.recipes.recipe import Recipe, is_test, patterns_for_tests, scripts_of
 
 _PLAINLY_TESTS = re.compile(
     r"(^|/)(tests/|test/(?!src/)|testdata/|test-d/|__\w+__/|conftest\.py$)|\.test(-d)?\.\w+$|_test\.go$"

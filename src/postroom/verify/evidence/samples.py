@@ -12,7 +12,7 @@ from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.imports import Imports
 from postroom.verify.evidence.tally import Test
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import covers
+from postroom.verify.recipes.recipe import covers
 from postroom.verify.runs import FinishedRun, Run, Tree, find_finished
 from postroom.verify.testing.model import Case, SuiteReport
 

@@ -11,7 +11,7 @@ from postroom.verify.evidence import blindness
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.recipe import covers
+from postroom.verify.recipes.recipe import covers
 from postroom.verify.runs import Run, Tree, find_finished
 
 

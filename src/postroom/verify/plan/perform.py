@@ -16,12 +16,12 @@ from postroom.verify.evidence.facts import ChangeToCheck, Facts
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.roles import is_plainly_test
 from postroom.verify.evidence.submodule_findings import about_submodules
-from postroom.verify.executor import FULL_DISK
-from postroom.verify.hangs import hang_limit_s
+from postroom.verify.execution.executor import FULL_DISK
+from postroom.verify.execution.hangs import hang_limit_s
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.mutation import failing_line
 from postroom.verify.runs import FinishedRun, Run, Tree
-from postroom.verify.verifier import Verifier
 
 
 def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *, compare: bool) -> Facts:

@@ -18,10 +18,10 @@ from postroom.core.address import short_temporary_root
 from postroom.core.text import clean, plain
 from postroom.sandbox.model import CommandResult, Log
 from postroom.verify.evidence.wording import OMISSIONS
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.preview.model import MAX_PICTURE_BYTES, Session, Shot
 from postroom.verify.preview.photographer import PreviewRequest, main
 from postroom.verify.preview.stage import stage
-from postroom.verify.verifier import Verifier
 
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome")
 START_LIMIT_S = 180

@@ -6,9 +6,9 @@ from dataclasses import replace
 from pathlib import Path
 
 from postroom.verify.evidence.model import Base, Finding, Kind
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.preview.camera import photograph
 from postroom.verify.preview.model import Shot
-from postroom.verify.verifier import Verifier
 
 
 def compare(verifier: Verifier, commit: str, base: Base, paths: Sequence[str], folder: Path) -> list[Finding]:

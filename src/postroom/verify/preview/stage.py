@@ -8,9 +8,9 @@ from postroom.git.filters import Filters
 from postroom.git.repository import Repository
 from postroom.sandbox.isolation import Contacts, Isolation
 from postroom.sandbox.redaction import SECRET_NAME, Redactor
-from postroom.verify.check_workspace import HOME, CheckWorkspace
+from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult
-from postroom.verify.verifier import Verifier
 
 FOLDER = "preview"
 

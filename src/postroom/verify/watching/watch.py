@@ -151,7 +151,7 @@ def _write_startup_files(area: Area, directory: str, folder: Path) -> list[tuple
 
 
 def _find_home_of(environment: str, area: Area) -> UntrustedFolder:
-    """Return the checkout, or the workspace's other folder to which `verify/environments.py` has moved it."""
+    """Return the checkout, or the workspace's other folder to which `environments.py` has moved it."""
     checkout = UntrustedFolder(area.root)
     target = checkout.read_link(environment) if checkout.is_link(environment) else ""
     for folder in area.writable:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from postroom.core.text import printable
 from postroom.verify.evidence.model import Finding
-from postroom.verify.summary import MARKS, Summary, fold_notes
+from postroom.verify.reporting.summary import MARKS, Summary, fold_notes
 
 
 def render(findings: Sequence[Finding], *, commit: str, verbose: bool = False, all_notes: bool = False) -> str:

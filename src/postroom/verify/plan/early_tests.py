@@ -8,14 +8,14 @@ from collections.abc import Collection, Sequence
 from postroom.core.checks import Check
 from postroom.git.listings import Listings
 from postroom.verify.base_health import find_breakage
-from postroom.verify.evidence.facts import ChangeToCheck
 from postroom.verify.evidence.changes import Changes
 from postroom.verify.evidence.declarations import Declarations
+from postroom.verify.evidence.facts import ChangeToCheck
 from postroom.verify.evidence.tally import Tally, Test
-from postroom.verify.executor import Selection
+from postroom.verify.execution.executor import Selection
+from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult
-from postroom.verify.recipe import covers
-from postroom.verify.verifier import Verifier
+from postroom.verify.recipes.recipe import covers
 
 MIN_CHECK_S = 10.0
 MAX_SHARE = 0.5

@@ -4,11 +4,11 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from postroom.core.text import printable
-from postroom.verify import markdown, text
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.evidence.accounts import NewStatus, OldStatus
 from postroom.verify.evidence.files import FileEntry
 from postroom.verify.evidence.model import Base, Finding
+from postroom.verify.reporting import markdown, text
 
 
 @dataclass(frozen=True, kw_only=True)

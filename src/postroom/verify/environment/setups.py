@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable
 from fnmatch import translate
 
 from postroom.git.listings import Listings, TreeEntry
-from postroom.verify.inputs import GIT
+from postroom.verify.environment.inputs import GIT
 from postroom.verify.inventory import parents
-from postroom.verify.recipe import Recipe, is_test
+from postroom.verify.recipes.recipe import Recipe, is_test
 from postroom.verify.shell_syntax import find_programs, program_name
 
 _MANIFESTS = """

@@ -3,8 +3,9 @@
 from pathlib import Path
 
 from postroom.git import copies
+from postroom.git.repository import Repository
 from postroom.sandbox.isolation import Isolation
-from postroom.verify.recipe import Recipe, needs_of
+from postroom.verify.recipes.recipe import Recipe, needs_of
 from postroom.verify.results import digest
 
 

@@ -14,11 +14,11 @@ from postroom.git.repository import Git
 from postroom.sandbox.isolation import NO_SANDBOX
 from postroom.sandbox.model import CommandResult
 from postroom.sandbox.shell import Shell
-from postroom.verify import flaky
-from postroom.verify.check_command import CheckCommand
+from postroom.verify.execution import flaky
+from postroom.verify.execution.check_command import CheckCommand
+from postroom.verify.execution.repeats import Repeat, choose_repeat
 from postroom.verify.model import CheckResult, Instrument, Verification, VerifierWorkspace
-from postroom.verify.recipe import Recipe, needs_of, relies_on
-from postroom.verify.repeats import Repeat, choose_repeat
+from postroom.verify.recipes.recipe import Recipe, needs_of, relies_on
 from postroom.verify.testing.commands import without_report
 from postroom.verify.watching.watch import Sample
 

@@ -5,9 +5,9 @@ from dataclasses import replace
 from typing import Any
 
 from postroom.git.repository import Git
-from postroom.verify import provisional
-from postroom.verify.project import COMMAND_SETTINGS, Project
-from postroom.verify.recipe import Origin, Recipe
+from postroom.verify.recipes import provisional
+from postroom.verify.recipes.project import COMMAND_SETTINGS, Project
+from postroom.verify.recipes.recipe import Origin, Recipe
 
 _CHECK_SETTINGS = {"check", "only", "coverage", "checks", "unchecked", "left_out", "from_ci"}
 """These belong together, so a source that names the check takes none of them from later sources."""

@@ -19,15 +19,16 @@ from postroom.git.files import delete, move_to_trash
 from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
-from postroom.verify import caches, environments, inventory
-from postroom.verify.base_cache import BaseCache, move
-from postroom.verify.conditions import conditions_of, versions_of
-from postroom.verify.inputs import GIT, ReadWatcher
+from postroom.verify import inventory
+from postroom.verify.environment import caches, environments
+from postroom.verify.environment.base_cache import BaseCache, move
+from postroom.verify.environment.conditions import conditions_of, versions_of
+from postroom.verify.environment.inputs import GIT, ReadWatcher
+from postroom.verify.environment.setup_record import SetupRecord
+from postroom.verify.environment.setups import reason_to_repeat, runs_only_package_managers
 from postroom.verify.inventory import Inventory
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.results import digest
-from postroom.verify.setup_record import SetupRecord
-from postroom.verify.setups import reason_to_repeat, runs_only_package_managers
 
 HOME = "home"
 _SETUP_FOLDERS = ("checkout", "environments", "indexes", "downloads", HOME)

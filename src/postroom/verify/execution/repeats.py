@@ -2,7 +2,7 @@
 
 from enum import Enum, auto
 
-from postroom.verify.flaky import count_failures
+from postroom.verify.execution.flaky import count_failures
 from postroom.verify.model import CheckResult
 from postroom.verify.watching.watch import PREFIX, REPORT_FILE
 

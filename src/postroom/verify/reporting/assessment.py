@@ -15,8 +15,8 @@ from postroom.verify.evidence.leftovers import about_leftovers
 from postroom.verify.evidence.line_findings import about_lines
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.observations import Observations
-from postroom.verify.recipe import covers, is_checked
-from postroom.verify.report import ChangeReport, RunEntry, TestEntry
+from postroom.verify.recipes.recipe import covers, is_checked
+from postroom.verify.reporting.report import ChangeReport, RunEntry, TestEntry
 from postroom.verify.runs import REASONS, FinishedRun, Run, Tree
 
 SHOWN_TAIL_LINES = 15

@@ -11,7 +11,7 @@ from posixpath import join
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.repository import Git
 from postroom.sandbox.config import SandboxConfig
-from postroom.verify.recipe import Recipe
+from postroom.verify.recipes.recipe import Recipe
 
 _MAKES_ENVIRONMENT = r"-m +venv"
 """Python refuses to do that where a link is."""

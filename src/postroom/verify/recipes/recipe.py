@@ -13,7 +13,7 @@ from postroom.core.checks import Check, find_typos, port_of
 from postroom.core.preview import Preview
 from postroom.git.repository import Git
 from postroom.sandbox.needs import Needs
-from postroom.verify.project import FILE, BrokenProject, Project
+from postroom.verify.recipes.project import FILE, BrokenProject, Project
 from postroom.verify.testing.commands import without_report
 
 _TEST = re.compile(

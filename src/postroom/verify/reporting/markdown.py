@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from postroom.core.markup import code_block, code_span, inert, quote
 from postroom.verify.evidence.model import VERDICTS, Finding
-from postroom.verify.summary import MARKS, Detail, Line, Summary, fold_notes
+from postroom.verify.reporting.summary import MARKS, Detail, Line, Summary, fold_notes
 
 MAX_DETAILS = 30_000
 

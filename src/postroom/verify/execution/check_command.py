@@ -11,10 +11,10 @@ from postroom.core.exits import describe_exit
 from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.model import CommandResult
 from postroom.sandbox.shell import Shell
-from postroom.verify import flaky
+from postroom.verify.execution import flaky
+from postroom.verify.execution.repeats import mentions_hooks
 from postroom.verify.model import CheckResult, Instrument
-from postroom.verify.recipe import needs_of
-from postroom.verify.repeats import mentions_hooks
+from postroom.verify.recipes.recipe import needs_of
 from postroom.verify.testing import linters, reports
 from postroom.verify.testing.commands import OUTPUT_AS_REPORT, file_arguments, without_report
 from postroom.verify.testing.model import BadReport, Case, SuiteReport

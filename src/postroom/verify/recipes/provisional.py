@@ -9,7 +9,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from postroom.verify.project import Project
+from postroom.verify.recipes.project import Project
 
 
 def mark(own: Project, in_file: Project) -> str:

@@ -8,13 +8,13 @@ from itertools import takewhile
 
 from postroom.core.checks import Check
 from postroom.sandbox.isolation import Contacts
-from postroom.verify import flaky
-from postroom.verify.check_workspace import HOME, CheckWorkspace
-from postroom.verify.conditions import conditions_of, versions_of
-from postroom.verify.executor import RecipeExecutor, Selection
+from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
+from postroom.verify.environment.conditions import conditions_of, versions_of
+from postroom.verify.execution import flaky
+from postroom.verify.execution.executor import RecipeExecutor, Selection
+from postroom.verify.execution.repeats import Repeat, choose_repeat
 from postroom.verify.model import CheckResult, Verification
-from postroom.verify.recipe import Recipe, essence_of, needs_of
-from postroom.verify.repeats import Repeat, choose_repeat
+from postroom.verify.recipes.recipe import Recipe, essence_of, needs_of
 from postroom.verify.results import Results, digest
 from postroom.verify.testing.linters import Diagnostic
 from postroom.verify.watching.watch import Sample

@@ -1,0 +1,1 @@
+"""Runs a recipe on one commit, repeats a failure, and stores the results."""

@@ -1,0 +1,1 @@
+"""What to run: setup and checks as one value, and where its settings come from."""
