@@ -16,7 +16,7 @@ SIZES = benchmark.size((50, 5000, 50_000), smoke=(50,))
 FILE_LINES = 500
 ROUNDS = benchmark.size(5, smoke=1)
 CHECK = f"{sys.executable} -m pytest --disable-plugin-autoload"
-SETTINGS = f'check = "{CHECK}"\n'
+SETTINGS = f'setup = "true"\ncheck = "{CHECK}"\n'
 TEST = """\
 import glob
 

@@ -65,7 +65,8 @@ def brief(findings):
         ("a c b!", "a c- b!", "check_fails b, old_failures b, skipped_tests c"),
         ("b!", "b!", "check_fails b, old_failures b"),  # nothing passes
         ("a b?", "a b?", "check_fails b, old_failures b"),
-        ("a b! x.py#", "a b! x.py#", "check_fails b x.py, old_failures b"),
+        ("a b! x.py#", "a b! x.py#", "check_fails b x.py, old_failures b x.py"),
+        ("a!", "a! b!", "check_fails a b, old_failures a"),
         ("a b!", "x.py#", "check_fails x.py, new_failures x.py"),
         ("a b! …", "a b! …", "check_fails b, old_failures b"),
         ("a b! …", "a c! …", "check_fails c"),  # c may fail on the base too

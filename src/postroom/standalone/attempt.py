@@ -37,8 +37,10 @@ def show_results(checked: CheckedChange, dialog: Dialog) -> None:
     for name, result in checked.verification.results.items():
         rows.append(("", _describe(name, result)))
         if not result.has_passed:
-            findings = (diagnostic.describe() for diagnostic in result.diagnostics or () if diagnostic.file)
-            cause = next(findings, find_error(result.command.tail))
+            causes = [diagnostic.describe() for diagnostic in result.diagnostics or () if diagnostic.file]
+            if result.report:
+                causes += [case.message for case in (*result.report.unloaded, *result.report.cases) if case.message]
+            cause = causes[0].partition("\n")[0] if causes else find_error(result.command.tail)
             rows.append(("", f"  {checked.verifier.sanitize(cause)}"))
     dialog.show(f"The checks on the change, not yet compared with {checked.change.base.name}:", rows)
 

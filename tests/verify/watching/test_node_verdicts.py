@@ -55,7 +55,7 @@ def test_the_new_test_and_the_line_that_never_ran_are_named(shop, command):
     assert report.has_passed
     assert lines(report)[1] == "✅ `is two` fails without the fix"
     assert "Not run: `packages/fee/rate.js:3" in lines(report)[2]
-    assert all("was not also run on `main`" in line for line in lines(report)[3:])
+    assert not lines(report)[3:]
 
 
 def test_one_old_failure_behind_turbo_does_not_make_the_base_red(shop):

@@ -143,7 +143,10 @@ class CheckFindings:
         comparison = self._comparison
         account = account_old_tests(comparison)
         findings = []
-        if on_base.failing or on_base.unloaded:  # otherwise the verdict says it all
+        old_failures = _having(account, "still_fails")
+        if comparison.is_inconclusive and on_head.causes <= on_base.causes:  # new tests fail for the old reason
+            old_failures |= on_head.unloaded_files & on_base.unloaded_files
+        elif on_base.failing or on_base.unloaded:  # otherwise the verdict says it all
             new = _having(account, "newly_fails")
             unloaded = on_head.unloaded_files - on_base.unloaded_files
             if on_base.is_whole:
@@ -154,7 +157,7 @@ class CheckFindings:
             findings += self._about("new_failures", new, on_head)
         findings += self._about("different_failures", _having(account, "fails_differently"), on_head)
         refusal = self._head.result.command.refusal if comparison.is_excused else ""  # else the verdict has it
-        findings += self._about("old_failures", _having(account, "still_fails"), on_head, reason=refusal)
+        findings += self._about("old_failures", old_failures, on_head, reason=refusal)
         repaired = {test for test in _having(account, "repaired") if test.file not in comparison.changed}
         findings += self._about("mended_tests", repaired & on_head.passing, on_head)
         skipped = _having(account, "skipped")

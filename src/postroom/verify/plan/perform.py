@@ -94,6 +94,9 @@ def _commit_for(run: Run, facts: Facts) -> str:
     def plant(path: str, content: bytes) -> bytes:
         return insert_crashes(content, run.crashes[path])
 
+    def break_code(path: str, content: bytes) -> bytes:
+        return failing_line(path, content) if content else b""  # filling an empty file would repeat setup
+
     match run.tree:
         case Tree.BASE | Tree.SAMPLE:
             return changes.base
@@ -104,7 +107,7 @@ def _commit_for(run: Run, facts: Facts) -> str:
         case Tree.CRASHES:
             return commit_edited(changes.git, changes.head, list(run.crashes), plant)
         case Tree.BROKEN:
-            return commit_edited(changes.git, changes.head, run.broken, failing_line)
+            return commit_edited(changes.git, changes.head, run.broken, break_code)
     return changes.head
 
 

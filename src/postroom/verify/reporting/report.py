@@ -75,4 +75,6 @@ class ChangeReport:
         report = text.render(self.findings, commit=self.commit[:7], verbose=verbose)
         if not verbose:
             return report
-        return printable("\n    ".join([f"{report}\n\nThe runs:", *(run.describe() for run in self.runs)]))
+        return printable(
+            "\n    ".join([f"{report}\n\nThe runs, stored or new:", *(run.describe() for run in self.runs)])
+        )

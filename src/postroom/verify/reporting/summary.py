@@ -15,7 +15,7 @@ MAX_NOTE_LINES = 2
 MAX_NOTE_LENGTH = 140
 _IN_HEADING = ("merged", "clean_checkout")
 _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
-_FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run")
+_FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run", "old_tests_not_compared")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
 _ESSENTIAL = (*VERDICTS, "single_lines_not_run", "lines_partly_measured")
 
@@ -128,5 +128,5 @@ def details_of(finding: Finding, quote: Quote = str) -> list[Detail]:
 
 
 def _rank(finding: Finding) -> tuple[int, bool, bool]:
-    is_routine = finding.is_minor or finding.kind in ("passes_either_way", "old_tests_not_compared")
+    is_routine = finding.is_minor or finding.kind == "passes_either_way"
     return list(MARKS).index(finding.level), finding.kind not in VERDICTS, is_routine
