@@ -81,7 +81,7 @@ async def test_a_setup_that_cannot_be_repeated_follows_a_manifest(rig, begin, fi
         script, setup=f"{first} && cp requirements.txt out", clean_check=False, reuse_workspace=True, falls_back=True
     )
     assert (run.outcome, run.rounds) == ("done", 1), run.note
-    assert lines[1:3] == ["✅ `tests`: 2 tests pass", "✅ `test_installed` fails without the fix"]
+    assert lines[:2] == ["✅ `tests`: 2 tests pass", "✅ `test_installed` fails without the fix"]
     assert "lib/notes" not in str(lines)
     assert ((await rig.runners.read_log(run.id)).count("trying again"), run.warnings) == (1, [])
     assert sh(run.workspace, "ls lib; cat requirements.txt; git status --short") == "notes\nsix==new"
