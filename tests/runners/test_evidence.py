@@ -104,13 +104,12 @@ async def test_a_check_that_hangs_on_another_tree_loses_no_work(rig, begin):
 
 @on_sqlite
 async def test_setup_follows_the_manifests_of_each_tree(rig, begin):
-    sh(rig.shop, "commit .gitignore installed; commit requirements.txt old")
-    script = (
-        'echo new | tee installed > requirements.txt; echo \'assert "new" in open("installed").read()\' > test_new.py'
-    )
+    sh(rig.shop, "commit .gitignore installed; commit requirements.txt tax==1")
+    script = """echo tax==2 | tee installed > requirements.txt
+        echo 'assert "2" in open("installed").read()' > test_new.py"""
     _, run = await begin(script, setup="cp requirements.txt installed", reuse_workspace=True)
     assert ("fails_without_fix" in kinds(run), kinds(run)["dependencies"]) == (True, ["requirements.txt"])
-    assert sh(run.workspace, "cat installed; git status --short --branch") == f"new\n## {run.branch}"
+    assert sh(run.workspace, "cat installed; git status --short --branch") == f"tax==2\n## {run.branch}"
 
 
 @on_sqlite

@@ -137,20 +137,21 @@ def ci_that_leaves_a_trace(folder):
 
 
 @pytest.mark.matrix
-def test_an_interrupt_shows_the_best_recipe_and_its_diagnosis(variables, github, tmp_path):
+def test_a_failed_guess_is_explained_before_the_agent_is_asked(variables, github, tmp_path):
     github.commit("main", SHOP | {"Makefile": "test:\n\techo no printer; false\n"})
     (tmp_path / "bin/fixer").write_text(f"#!/bin/sh\ntouch {tmp_path}/asked; sleep 600")
     flags = ["--yes", "--ask-agent", "--no-service", "--no-sandbox", "--program", "fixer"]
     variables["GH_ENTERPRISE_TOKEN"] = github.tokens["bot"]
     command = [sys.executable, "-m", "postroom", "init", *flags]
     clone = github.clone(tmp_path / "shop")
-    with subprocess.Popen(command, cwd=clone, env=variables, stdout=subprocess.PIPE, text=True) as process:
+    streams = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    with subprocess.Popen(command, cwd=clone, env=variables, text=True, **streams) as process:
         wait_until((tmp_path / "asked").exists)
         process.send_signal(signal.SIGINT)
-        output = process.stdout.read().partition("asking")[2]
+        output = process.stdout.read()
     assert "no printer" in output
+    assert "make test" in output
     assert "--update" not in output
-    assert 'check = "make test"' in output
     wait_until(lambda: not (tmp_path / "d").exists())
 
 

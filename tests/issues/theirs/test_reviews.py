@@ -1,5 +1,7 @@
 """A review that cannot push, and other requests that need no change."""
 
+import sys
+
 import pytest
 
 from engines import on_sqlite
@@ -228,3 +230,17 @@ async def test_a_question_about_our_own_red_pull_request_is_answered_with_its_lo
     [answer] = posted(talk, "It is the total.")
     assert "❌" in answer
     assert talk.head() == head
+
+
+@pytest.mark.matrix
+@on("gitea")
+async def test_a_labelled_issue_gets_a_pull_request_with_a_reproduced_finding(talk, hosted):
+    hosted.commit("main", {name: cents.BASE[name] for name in ("cart.py", "test_cart.py")})
+    reviewer = ["-c", cents.write(cents.TESTS) + cents.answer(cents.REMARKS[:1])]
+    check = f"{sys.executable} -m pytest"
+    runner = {"check": check, "clean_check": True, "evidence": True, "reviewer": "sh", "reviewer_arguments": reviewer}
+    await talk.opened(script=f"{cents.write(cents.CHANGE)}echo test_cents.py: The caller rounds.", runner=runner)
+    [pull] = hosted.pulls()
+    assert "1 test passes" in pull.body
+    assert "Tests cover 1 of 1 changed line" in pull.body
+    assert "⚠️ Reproduced by a test, at `cart.py:2`: Cents are lost" in pull.body
