@@ -2,14 +2,18 @@
 
 import os
 import subprocess
+import sys
 
 import psutil
 import pytest
 
 from postroom.sandbox.config import Environment, SandboxConfig
+from postroom.sandbox.model import Log
 from postroom.verify.api import verify
+from postroom.verify.plan import alongside
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
+from processes import wait_until
 from requirements import require
 from runners.repositories import sh
 
@@ -129,3 +133,23 @@ def test_a_test_that_hangs_without_its_fix_does_not_use_up_the_command_limit(sho
     report = verify(config_of(shop), base="main", head="fix")
     assert report.has_passed
     assert "new_tests_unobserved" in [finding.kind for finding in report.findings]
+
+
+@pytest.mark.matrix
+def test_beside_a_slow_check_the_other_trees_run_in_a_second_workspace(shop, monkeypatch):
+    require("bwrap")
+    monkeypatch.setattr(alongside, "DELAY_S", 0)
+    monkeypatch.setattr(alongside, "MIN_IDLE_CORES", 0)
+    version = "commit cart.py 'total = {0}'; commit test_cart.py 'import cart\ndef test(): assert cart.total == {0}'"
+    sh(shop, f"git switch main; {version.format(1)}; git switch -C fix; {version.format(2)}")
+    steps = []
+
+    class SlowLog(Log):
+        def begin(self, step, script):
+            steps.append(step)
+            wait_until(lambda: len(list(shop.parent.glob("data/results/[0-9a-f]*"))) >= 3)
+
+    recipe = Recipe.of(Project(check=f"{sys.executable} -m pytest"))
+    report = verify(config_of(shop, sandbox=True), base="main", head="fix", recipe=recipe, log=SlowLog())
+    assert steps == ["check", "check on some tests of the base"]
+    assert [test.new for test in report.tests] == ["fails_without_fix"]

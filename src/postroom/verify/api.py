@@ -22,6 +22,7 @@ from postroom.verify.change_check import ChangeToCheck, CheckedChange, check_cha
 from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base
 from postroom.verify.execution.verifier import Verifier
+from postroom.verify.plan.alongside import gathering_alongside
 from postroom.verify.recipes.project import FILE, BrokenProject, Project
 from postroom.verify.recipes.recipe import Recipe, needs_of
 from postroom.verify.reporting.report import ChangeReport
@@ -101,7 +102,8 @@ def open_change(
             change = merge_change(git, verifier.shell, commit, Base(base_commit, base), revision=base)
         else:
             change = ChangeToCheck(commit, fork)
-        checked = check_change(verifier, change)
+        with gathering_alongside(verifier, change):
+            checked = check_change(verifier, change)
         if checked.verification.failures:
             require_isolation(verifier)
         yield checked

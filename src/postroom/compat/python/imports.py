@@ -145,7 +145,7 @@ REMOVED_MODULES = {
     "verify.coverage.launchers.python_startup": ["verify.watching.watch"],
     "verify.testing.runners": ["verify.testing.commands"],
     # 0.7
-    "verify.alongside": ["verify.plan.decide"],
+    "verify.alongside": ["verify.plan.alongside"],
     "verify.evidence.trees": ["verify.plan.decide"],
     "verify.evidence.base_results": ["verify.evidence.samples"],
     "detect.proof.omitted_steps": ["detect.proof.ci_steps"],

@@ -1,7 +1,7 @@
 """A run's checks: what they tell the agent, and the evidence that they leave."""
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 
 from postroom.git.files import delete
@@ -19,6 +19,7 @@ from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
+from postroom.verify.plan.alongside import gathering_alongside
 from postroom.verify.plan.early_tests import explain_early_failures
 
 SHOWN_IGNORED = 20
@@ -110,7 +111,8 @@ class RunChecks:
         compare = self._job.policy.evidence
         instruments = instruments_for(self._verifier, change) if compare else {}
         keeps_edits = keep_edits and not is_merge
-        verification = self._placement.check(change.commit, keep_edits=keeps_edits, instruments=instruments)
+        with gathering_alongside(self._verifier, change) if compare else nullcontext():
+            verification = self._placement.check(change.commit, keep_edits=keeps_edits, instruments=instruments)
         self._checked[commit] = CheckedChange(change, self._placement.verifier_of(verification), verification, compare)
         if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")

@@ -86,6 +86,7 @@ class CheckWorkspace:
         self._index = self._clone.index
         self._state = SetupRecord(commit="", ran_on="", setup="", objects=[])
         self.is_set_up = False
+        self.is_checking = False
         self._reads: ReadWatcher | None = None
         self._listings = Listings(self._source)
 
@@ -191,9 +192,11 @@ class CheckWorkspace:
             self._store()
             self._set_up_for = state.commit
 
-    def begin_checks(self) -> None: ...
+    def begin_checks(self) -> None:
+        self.is_checking = True
 
     def end_checks(self, *, keep_edits: bool) -> list[str]:
+        self.is_checking = False
         if not (self._files.is_dir("") and self._index.exists()):
             raise GitError(f"the check workspace {self._folder} was deleted during the check")
         files = self._state.files
