@@ -15,6 +15,18 @@ async def test_a_creator_hears_once_that_its_worker_is_held_up_or_has_died(team)
     await team.kill(ann, "ann")
     [notice] = await team.mail(lead)
     assert "has lost its worker ann" in notice
+    assert "you need do nothing" in notice
+    assert await team.mail(lead, after_s=61) == []
+
+
+async def test_a_creator_hears_that_only_the_dead_worker_may_take_its_todo(team, person):
+    lead = await team.start("lead", queues=[])
+    ann = await team.start("ann")
+    todo = await ann.claim(await lead.create("inbox", "Run the tests", assignee="ann"))
+    await team.kill(ann, "ann")
+    [notice] = await team.mail(lead)
+    assert notice.endswith("Tell your user that it is assigned to ann.\nIts title: Run the tests")
+    await person.update(todo, assignee="")
     assert await team.mail(lead, after_s=61) == []
 
 

@@ -19,15 +19,18 @@ PROMPT_MS = 180_000
 """How long a worker stands at a permission prompt before the todo's creator hears of it."""
 
 TODO = "The todo {id} in the queue {queue}"
+TITLE = "\nIts title: {title}"
+"""A bare title reads like an order. It stays bare in the news that webhook receivers got from release 0.7."""
+ABANDONED = TODO + " has lost its worker {agent} ({note})."
 WORDING = {
     "given": TODO + " is for you\n{title}",
     "ended": TODO + " is done by {agent}\n{title}",
     "dead": TODO + " has failed for good: {note}\n{title}",
     "cancelled": "Stop working on the todo {id}: {note}",
     "taken_back": "Stop working on the todo {id}: {note}",
-    "abandoned": TODO + " has lost its worker {agent} ({note}). You need do nothing, unless it is assigned: "
-    "then tell your user that it waits for that agent.\n{title}",
-    "prompted": TODO + " is held up: {agent} has been waiting for minutes at a prompt for its user.\n{title}",
+    "abandoned": ABANDONED + " It is not assigned, so you need do nothing." + TITLE,
+    "abandoned_assigned": ABANDONED + " Tell your user that it is assigned to {assignee}." + TITLE,
+    "prompted": TODO + " is held up: {agent} has been waiting for minutes at a prompt for its user." + TITLE,
     "steps_ended": "You still hold the todo {id}, and none of the todos that you created for it is under way.",
     "outage": "Postroom was restarted, and you still hold the todo {id}. If a call failed meanwhile, repeat it.",
     "undelivered": "Your message {id} to {agent} has failed for good: {note}",
@@ -45,7 +48,16 @@ class Item(NamedTuple):
     title: str | None
     agent: str | None
     note: str | None
+    assignee: str | None
     allowed_queues: str | None
+
+    def describe(self) -> str:
+        kind = self.kind
+        if kind == "ended" and self.note is not None:
+            kind = "dead"
+        elif kind == "abandoned" and self.assignee:
+            kind = "abandoned_assigned"
+        return WORDING[kind].format_map(self._asdict())
 
 
 class News:
@@ -83,11 +95,10 @@ class News:
                 await self._send_one(item)
 
     async def _send_one(self, item: Item) -> None:
-        has_failed = item.kind == "ended" and item.note is not None
         message = NewMessage(
             recipient=item.recipient,
             kind="task.assign" if item.kind == "given" else "status.update",
-            body=WORDING["dead" if has_failed else item.kind].format_map(item._asdict()),
+            body=item.describe(),
             correlation_id=item.id,
             client_id="todos",
             idempotency_key=item.key,
