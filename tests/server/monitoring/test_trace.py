@@ -86,6 +86,17 @@ async def test_a_trace_says_why_something_waits(post: Post, anna: Client, bob: C
     assert await steps(anna, sent["message"]["id"]) == [("sent", "anna"), ("delivered", "bob"), ("acknowledged", "bob")]
 
 
+async def test_mail_for_an_agent_that_has_gone_names_that_cause(post, anna):
+    await anna.request("POST", "/v1/agents", {"name": "robin", "place": "ses_1"})
+    await anna.request("DELETE", "/v1/agents/robin")
+    sent = await anna.request("POST", "/v1/messages", {"recipient": "robin", "body": "Hello"})
+    await post.let_pass(600)
+    trace = await anna.request("GET", f"/v1/trace/{sent['message']['id']}")
+    assert trace["steps"][-1]["text"] == "is away"
+    [problem] = (await anna.request("GET", "/v1/status"))["problems"]
+    assert problem["why"] == "is away"
+
+
 async def test_a_todo_that_has_ended_gets_no_more_notices(post: Post, anna: Client, bob: Client) -> None:
     await bob.request("POST", "/v1/agents", {"queues": ["builds"]})
     for title in "ab":

@@ -76,6 +76,11 @@ class Agent:
     """The repository from which it was attached. All clones and worktrees of one have the same name."""
 
     @property
+    def is_away(self) -> bool:
+        """Whether it was attached, and its program or its place has gone."""
+        return self.adapter is not None and self.endpoint_id is None
+
+    @property
     def pane_pid(self) -> int:
         """The first process of its tmux pane."""
         return int(json.loads(self.address or "{}")["pane_pid"])

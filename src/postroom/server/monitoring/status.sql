@@ -76,13 +76,15 @@ order by updated_at desc;
 
 -- name: mail
 -- A comment for a running agent is not stuck: if it does not arrive, it becomes a follow-up. Nor is unread news for the person.
-select agent, 'queued', count(*), min(deliveries.updated_at), coalesce(waiting_for, last_error) from deliveries
+select agent, 'queued', count(*), min(deliveries.updated_at),
+       case when adapter is not null and agents.endpoint_id is null then 'is away' else coalesce(waiting_for, last_error) end
+from deliveries
 join agents on name = agent
 where due_at < 253370764800000 and (
   select kind <> 'issue.comment' and (kind, created_by, agent) <> ('status.update', 'postroom', 'admin')
   from messages where id = message_id
 )
-group by agent, coalesce(waiting_for, last_error)
+group by 1, 5
 union all
 select agent, 'failed', count(*), min(updated_at), coalesce(last_error, reason) from deliveries
 where state = 'failed' and reason <> 'cancelled' and updated_at > {now} - 86400000

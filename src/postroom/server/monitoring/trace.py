@@ -149,7 +149,8 @@ class Tracer:
         if delivery.state == "failed":
             steps.append(Step(delivery.updated_at, "failed", id, agent, delivery.last_error or delivery.reason or ""))
         if delivery.state in ("pending", "sending"):
-            why = (await self.messages.agents.get(agent)).waiting_for or delivery.last_error
+            recipient = await self.messages.agents.get(agent)
+            why = "is away" if recipient.is_away else recipient.waiting_for or delivery.last_error
             steps.append(Step(await self._now(), "queued", id, agent, why or "has not read its inbox"))
         return steps
 
