@@ -170,13 +170,15 @@ def inbox(name: str | None, everything: bool, wait: float, follow: bool) -> None
     while follow:
         _print_each(messages, name, retry_s=math.inf)
         messages = read(None, math.inf)
+    show_all = f"postroom inbox {name} --all" if name else "postroom inbox --all"
     if wait and not messages:
-        raise TooSlow("no message has come", hint="postroom inbox --all")
+        raise TooSlow("no message has come", hint=show_all)
     if messages and not everything and not output.as_json():
         _print_each(messages, name)
     else:
         text = "\n".join(map(_format, messages))
-        output.answer(messages, text or "Nothing new. Show old messages: postroom inbox --all")
+        nothing = "No message has been delivered." if everything else f"Nothing new. Show old messages: {show_all}"
+        output.answer(messages, text or nothing)
         if messages and not everything:
             _mark_delivered(messages, name)
     if messages:

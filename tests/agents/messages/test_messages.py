@@ -298,7 +298,8 @@ async def test_only_who_may_read_a_message_answers_it_and_answers_are_private(
 
 
 async def test_mail_at_the_command_line(post: Post, bob: Client) -> None:
-    assert (await run_command(post, "inbox", "carl"))[0] == 0
+    assert "postroom inbox carl --all" in (await run_command(post, "inbox", "carl"))[1]
+    assert "--all" not in (await run_command(post, "inbox", "carl", "--all"))[1]
     code, answer, _ = await run_command(post, "send", "carl", "Are you there?", "--urgent")
     assert (code, "queued: nobody has used the name carl yet" in answer) == (0, True)
     words = ("send", "bob", "Ready?", "--wait", "20")  # in a process, since another command runs meanwhile
