@@ -88,7 +88,9 @@ def test_a_table_that_a_fixture_takes_from_a_test_file_is_compared(shop):
     }
     commit(shop, files)
     report = check_change(shop, "sed -i s/1/2/ cart.py test_table.py", check=PYTEST)
-    assert statuses(report)["test_user"] == "expectation_changed"
+    [test] = [test for test in report.tests if test.name == "test_user"]
+    assert test.old == "expectation_changed"
+    assert test.new == "fails_without_fix"
 
 
 @pytest.mark.parametrize("code", ["import absent\n", "def total():\n    import absent\n"])

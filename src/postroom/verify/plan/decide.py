@@ -103,7 +103,7 @@ def _try_without_fix(seen: Observations) -> Iterator[Run]:
     if not (only and facts.changes.code.keys() - facts.test_tools):
         return
     if facts.edited_support:
-        only = {name: _with_generated_tests(files, seen.comparisons[name]) for name, files in only.items()}
+        only = {name: _with_dependent_tests(files, seen.comparisons[name]) for name, files in only.items()}
     run = Run(Tree.WITHOUT_FIX, only)
     for name in only:
         if sampler := seen.samplers.get(name):
@@ -165,11 +165,13 @@ def _select(seen: Observations, paths: Collection[str], tallies: Mapping[str, Ta
     return selection
 
 
-def _with_generated_tests(files: Sequence[str], comparison: Comparison) -> Sequence[str]:
-    """Add to some test files those that have more tests than on the base, as from a shared table of cases."""
+def _with_dependent_tests(files: Sequence[str], comparison: Comparison) -> Sequence[str]:
+    """Add to some test files those that have more tests or other expectations, as from a shared table of cases."""
     on_base = comparison.base_tally
     on_head = comparison.head.tally
     if not (files and on_base and on_head):
         return files
     grown = {test.file for test, counts in on_head.tests.items() if counts.total > on_base[test].total}
-    return sorted({*files, *(grown & on_base.files)} - {""})
+    altered = {test.file for test in comparison.changed_expectations}
+    dependent = (grown | altered) & on_base.files & on_head.files
+    return sorted({*files, *dependent} - {""})
