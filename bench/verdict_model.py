@@ -5,6 +5,7 @@ To test another release, put its `src` on the PYTHONPATH.
 
 import argparse
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -51,8 +52,8 @@ def find_plant(name: str, seeds: range) -> bool:
         for seed in seeds:
             command = [sys.executable, __file__, f"--seed={seed}"]
             output = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=600).stdout
-            if output.startswith(f"seed {seed}: FAILED"):
-                print(f"{name}: {output.splitlines()[0]}", flush=True)
+            if failure := re.search(r"seed \d+: FAILED.*", output):
+                print(f"{name}: {failure[0]}", flush=True)
                 return True
     print(f"{name}: not found", flush=True)
     return False
