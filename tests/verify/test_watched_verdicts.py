@@ -49,7 +49,9 @@ def test_an_edited_expectation_is_compared_in_the_test_files_that_import_it(shop
     user = "import cart, test_shared\ndef test_user(): assert cart.total == test_shared.TOTAL\n"
     commit(shop, {"test_shared.py": "TOTAL = 1\ndef test_own(): pass\n", "test_user.py": user})
     report = check_change(shop, FIX + "sed -i s/1/2/ test_shared.py", check=PYTEST)
-    assert statuses(report)["test_user"] == "expectation_changed"
+    [test] = [test for test in report.tests if test.name == "test_user"]
+    assert test.old == "expectation_changed"
+    assert test.new == "fails_without_fix"
 
 
 def test_a_wrapper_that_stops_at_an_old_failure_hides_no_later_one(shop):
