@@ -16,7 +16,7 @@ help: ## List the usual targets; CONTRIBUTING.md has the specialized ones
 demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash and a daemon crash
 	@$(BIN)/postroom demo $(ARGS)
 
-test: test-setup ## Run the cheap tests and one story of each file, on SQLite (about five minutes)
+test: test-setup ## Run the cheap tests and one story of each file, on SQLite (about six minutes)
 	$(BIN)/pytest $(PARALLEL) --part main $(ARGS)
 
 test-matrix: test-setup ## Run what `make test` leaves out: the other stories, PostgreSQL, Gitea, tmux, Chromium, old releases and storms
