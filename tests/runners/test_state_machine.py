@@ -8,16 +8,7 @@ from postroom.programs import ProgramResult, Trouble, TroubleKind, Usage
 from postroom.programs.turn import Turn
 from postroom.runners.job import Directive, Job, Policy, RunnerConfig, Slot, Start, Take, Task
 from postroom.runners.supervision import state_machine
-from postroom.runners.supervision.step_types import (
-    Edited,
-    FailedEarly,
-    Inspected,
-    Observed,
-    Ready,
-    TurnResult,
-    Verdict,
-    Verified,
-)
+from postroom.runners.supervision.step_types import Edited, Inspected, Observed, Ready, TurnResult, Verdict, Verified
 from postroom.runners.workspaces.workspace import Saved
 
 SAVED = Saved("work", "c1", "c0", changed=True, on_branch=True, other_branches=[], conflict=None, warnings=[])
@@ -50,15 +41,12 @@ ANSWER = replace(DONE, changed=False)
 COMMENT = PUBLISHES | {"may_answer": True, "may_decline": True}
 THEIRS = COMMENT | {"must_pass": False}
 INHERITED = Verified(objection="no", is_inherited=True)
-EARLY = FailedEarly("no")
 TABLE = {
     "a pass": ([READY, DONE, PASSED, CLEAN], "AgentTurn Verify Inspect done"),
     "no check": ([UNCHECKED, DONE, CLEAN], "AgentTurn Inspect done"),
     "an obstacle": ([state_machine.obstructed("no setup")], "released, paused"),
     "a fixed failure": ([READY, DONE, FAILED, DONE, PASSED, CLEAN], "AgentTurn Verify AgentTurn Verify Inspect done"),
     "no rounds left": ([READY, *[DONE, FAILED] * 3], "AgentTurn Verify " * 3 + "failed"),
-    "an early failure is free": ([READY, DONE, EARLY, *[DONE, FAILED] * 3], "AgentTurn Verify " * 4 + "failed"),
-    "a crash after it": ([READY, DONE, EARLY, CRASH, PASSED, CLEAN], "AgentTurn Verify " * 2 + "Inspect done"),
     "a formatter": ([READY, DONE, Edited(saved=SAVED), PASSED, CLEAN], "AgentTurn Verify Verify Inspect done"),
     "a conflict": ([READY, turn_result(saved=SAVED._replace(conflict="Conflicts"))], "AgentTurn AgentTurn"),
     "another branch": ([UNCHECKED, turn_result(saved=SAVED._replace(on_branch=False))], "AgentTurn AgentTurn"),
@@ -174,14 +162,6 @@ def test_a_person_has_every_turn_of_a_taken_run(case):
 def test_edits_are_kept_only_from_the_first_check_of_a_branch_with_work():
     assert [each.keep_edits for each in follow([READY, DONE, Edited(saved=SAVED)])[1:]] == [True, False]
     assert not follow([READY, turn_result(changed=False)])[-1].keep_edits
-
-
-@pytest.mark.parametrize(
-    ("results", "expected"),
-    [([], True), ([FAILED, DONE], True), ([FAILED, DONE] * 2, False), ([EARLY, DONE], False), ([RED, DONE], False)],
-)
-def test_checks_end_early_only_once_and_never_in_the_last_round(results, expected):
-    assert follow([READY, DONE, *results])[-1].may_end_early == expected
 
 
 def test_the_agent_is_told_of_its_last_turn_only_when_it_is_the_last():

@@ -6,7 +6,6 @@ from engines import on_sqlite
 from postroom.runners.model import StartDecision
 from postroom.verify import results
 from postroom.verify.environment import base_cache
-from postroom.verify.plan import early_tests
 from requirements import require
 from runners.repositories import sh
 from verify.cart import FIX, PYTEST, add_cart, add_test
@@ -72,38 +71,6 @@ async def test_an_expired_failure_that_is_gone_from_the_base_excuses_nothing(rig
     (rig.folder / "down").unlink()
     _, run = await rig.finish()
     assert run.outcome == "failed"
-
-
-@pytest.fixture
-def slow_suite(monkeypatch):
-    monkeypatch.setattr(early_tests, "MIN_CHECK_S", 0)
-
-
-async def test_changed_tests_go_first_at_no_cost_and_an_old_failure_does_not_stop_the_rest(rig, slow_suite):
-    old_tests = add_test("test_old", "assert False") + add_test("test_rate", "pass", "test_tax.py")
-    sh(rig.shop, old_tests + "git commit -am old")
-    script = FIX + add_test("test_two", "assert cart.total == 2")
-    await rig.configure(script, setup="cat .gitignore", check=PYTEST, **AS_INIT_WRITES)
-    _, run = await rig.finish()
-    assert run.rounds == 1
-    assert "setup_reused" not in [finding.kind for finding in run.evidence]
-    commands = commands_of(rig, run)
-    first = commands.index("setup on the changed test files")
-    assert commands[first + 1 : first + 3] == ["check on the changed test files", "check"]
-
-
-@pytest.mark.parametrize("asks", [False, True])
-async def test_a_test_that_fails_only_alone_is_reported_once_and_fails_nothing(rig, slow_suite, asks):
-    test = add_test("test_late", 'assert "cart" in __import__("sys").modules', "test_tax.py")
-    script = f"grep -q test_late test_tax.py || {test}"
-    if asks:
-        script += '"$PYTHON" -m postroom runner verify; "$PYTHON" -m postroom runner verify'
-    await rig.configure(script, check=PYTEST, **AS_INIT_WRITES)
-    _, run = await rig.finish()
-    assert run.outcome == "done"
-    assert run.rounds == (1 if asks else 2)
-    assert "These tests fail:\n\ntest_tax.py::test_late" in (run.summary if asks else rig.prompts[1])
-    assert [name.partition(",")[0] for name in commands_of(rig, run)].count("check") == 1
 
 
 async def test_the_base_is_sampled_only_when_the_setup_of_the_change_is_no_longer_needed(rig):

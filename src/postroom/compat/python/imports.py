@@ -49,7 +49,6 @@ REGROUPED = {
     ("verify.", "verify.environment"): "base_cache caches check_workspace conditions environments inputs "
     "setup_record setups",
     ("verify.", "verify.execution"): "check_command executor flaky hangs verifier",
-    ("verify.", "verify.plan"): "early_tests",
     ("verify.", "verify.reporting"): "assessment markdown report summary text",
 }
 MOVED_MODULES = {
@@ -146,6 +145,7 @@ REMOVED_MODULES = {
     "verify.testing.runners": ["verify.testing.commands"],
     # 0.7
     "verify.alongside": ["verify.plan.alongside"],
+    "verify.early_tests": ["verify.plan.decide"],
     "verify.evidence.trees": ["verify.plan.decide"],
     "verify.evidence.base_results": ["verify.evidence.samples"],
     "detect.proof.omitted_steps": ["detect.proof.ci_steps"],

@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from postroom.git.files import delete
 from postroom.runners.job import Job
-from postroom.runners.supervision.feedback import FAILED_EARLY
 from postroom.runners.supervision.inspection import advise
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.placement import RunPlacement
@@ -20,7 +19,6 @@ from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
 from postroom.verify.plan.alongside import gathering_alongside
-from postroom.verify.plan.early_tests import explain_early_failures
 
 SHOWN_IGNORED = 20
 
@@ -81,23 +79,6 @@ class RunChecks:
             self._merges[commit] = merge
             self._passed.discard(commit)
             self._evidence.pop(commit, None)
-
-    def run_changed_tests(self, commit: str, *, start: str) -> str:
-        """Return an objection if the changed test files alone have new failures. The agent has begun at `start`."""
-        job = self._job
-        if not (self._placement.is_clean and job.policy.evidence) or job.start.their_commit:
-            return ""
-        merge = self._merges.get(commit)
-        if isinstance(merge, Finding):
-            return ""
-        change = merge or ChangeToCheck(commit, self._base_of(commit))
-        failures = explain_early_failures(self._verifier, change, start=start, doubts_base=job.needs_working_base)
-        if not failures:
-            return ""
-        objection = FAILED_EARLY.format(failures=failures)
-        if change.commit != commit:
-            objection += f" Do the same if they fail only because your work was first merged into {change.base.name}."
-        return objection
 
     def run(self, commit: str, *, keep_edits: bool) -> Verification:
         """Run the checks on a commit or its merge, unless that has passed already."""

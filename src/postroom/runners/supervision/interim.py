@@ -69,8 +69,6 @@ class InterimReports:
         """By tree and pages."""
         self._findings: dict[str, list[Finding]] = {}
         self._seen_trees: set[str] = set()
-        self._seen_early: set[str] = set()
-        """The trees of which the agent has read that their changed test files fail."""
 
     @property
     def seen_findings(self) -> list[Finding]:
@@ -80,9 +78,6 @@ class InterimReports:
         """Whether the agent has read that exactly these files fail."""
         failed = {tree for tree in self._seen_trees if self._reports[tree].state == "failed"}
         return bool(failed) and self._workspace.source.tree_of(commit) in failed
-
-    def has_seen_early_failure(self, commit: str) -> bool:
-        return bool(self._seen_early) and self._workspace.source.tree_of(commit) in self._seen_early
 
     @contextmanager
     def serving(self) -> Iterator[None]:
@@ -100,14 +95,9 @@ class InterimReports:
             finally:
                 self._turn_ended.set()
                 thread.join()
-                self._note_seen_reports()
+                self._seen_trees.update(self._requests.pop_seen_trees())
                 if self._requests.last_request():
                     end_processes(side_marker_of(self._job.id))  # also those that had no known owner until now
-
-    def _note_seen_reports(self) -> None:
-        for tree in self._requests.pop_seen_trees():
-            seen = self._seen_trees if tree in self._reports else self._seen_early
-            seen.add(tree)
 
     def _serve(self) -> None:
         answered = 0
@@ -136,7 +126,9 @@ class InterimReports:
                 if key not in self._screenshots:
                     self._screenshots[key] = self._photograph(commit, pages)
                 return self._screenshots[key]
-            return self._reports.get(tree) or self._check(commit, tree)
+            if tree not in self._reports:
+                self._reports[tree] = self._check(commit, tree)
+            return self._reports[tree]
         except Exception as error:  # the agent must not wait forever; the check after its turn reports the error
             reason = self._run.verifier.shell.sanitize(str(error))
             return WorkReport(state="unchecked", text=f"Your files could not be checked: {reason}")
@@ -158,16 +150,6 @@ class InterimReports:
         observations.base_commit = self._workspace.source.query("merge-base", base, commit) or base
         observations.changed = commit != self._run.prepared.commit
         self._checks.merge(commit)
-        self._note_seen_reports()
-        if tree not in self._seen_early:
-            objection = self._checks.run_changed_tests(commit, start=self._run.prepared.commit)
-            if objection:
-                return WorkReport(state="failed", text=f"{_IS_DATA}\n\n{objection}", tree=tree)
-        self._reports[tree] = self._check_whole(commit, tree)
-        return self._reports[tree]
-
-    def _check_whole(self, commit: str, tree: str) -> WorkReport:
-        observations = self._side_journal.observations
         self._checks.run(commit, keep_edits=False)
         verified = self._checks.judge(commit)
         findings = []

@@ -28,7 +28,6 @@ from postroom.runners.supervision.person import Decision
 from postroom.runners.supervision.step_types import (
     AgentTurn,
     Edited,
-    FailedEarly,
     Inspect,
     Inspected,
     Observe,
@@ -78,10 +77,6 @@ class RunState:
     """Whether the author has been told that the check also fails on the base."""
     before_remarks: PassedWork | None = None
     """Set once the author has been given a turn for remarks."""
-    has_failed_early: bool = False
-    """Whether the agent has been given its one turn for that."""
-    awaits_checks: bool = False
-    """Whether the present turn is that one, so that `verdict` has yet to be checked."""
 
 
 Transition = tuple[RunState, Step | Verdict]
@@ -99,12 +94,8 @@ def next_step(state: RunState, result: StepResult) -> Transition:
             return state, Observe() if state.job.begins_with_checks and state.preparations == 1 else AgentTurn()
         case Observed():
             return state, state.verdict or AgentTurn()
-        case TurnResult() if state.awaits_checks and _has_broken_off_idle(state, result):
-            return replace(state, awaits_checks=False), Verify(keep_edits=True)
         case TurnResult():
-            return _after_turn(replace(state, last_turn=result, awaits_checks=False))
-        case FailedEarly():
-            return _send_back(replace(state, has_failed_early=True, awaits_checks=True), result.objection)
+            return _after_turn(replace(state, last_turn=result))
         case Edited(saved=saved):
             assert state.last_turn
             last_turn = replace(state.last_turn, saved=saved)
@@ -200,14 +191,6 @@ def _after_review_turn(state: RunState, last_turn: TurnResult) -> Transition:
     return replace(state, verdict=verdict), Inspect(verdict.note, failure)
 
 
-def _has_broken_off_idle(state: RunState, result: TurnResult) -> bool:
-    """Whether a turn has failed without a word or a change, so that the proposal of the one before still stands."""
-    assert state.last_turn
-    if result.has_proposed or result.directive.claim == "lost" or result.saved.commit != state.last_turn.saved.commit:
-        return False
-    return _judge_turn(state, result).outcome == "failed"
-
-
 def _is_answer(job: Job, last_turn: TurnResult) -> bool:
     """Whether the agent has changed nothing, and no unpublished work of an earlier run would go out unchecked."""
     start = job.start
@@ -272,7 +255,7 @@ def _request_check(state: RunState, *, keep_edits: bool) -> Transition:
         )
         return _after_check(state, Verified(objection=objection))
     if ready.has_checks:
-        return state, Verify(keep_edits, may_end_early=keep_edits and _has_turn_to_spare(state))
+        return state, Verify(keep_edits)
     return _after_check(state, Verified())
 
 
@@ -281,11 +264,6 @@ def _can_go_on(state: RunState) -> bool:
     assert state.last_turn
     assert state.verdict
     return not (state.verdict.pause or state.last_turn.turn.is_final)
-
-
-def _has_turn_to_spare(state: RunState) -> bool:
-    is_last_round = state.knows_base_fails or state.failed_rounds + 1 >= state.job.policy.check_rounds
-    return _can_go_on(state) and not (is_last_round or state.has_failed_early or state.job.take)
 
 
 def _after_check(state: RunState, verified: Verified) -> Transition:

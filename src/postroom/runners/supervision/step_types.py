@@ -63,8 +63,6 @@ class Verify:
     """Run the checks on the last save."""
 
     keep_edits: bool
-    may_end_early: bool = False
-    """Whether a failure in the changed test files may go back to the agent before the rest has run."""
 
 
 @dataclass(frozen=True)
@@ -113,13 +111,6 @@ class Edited:
     saved: Saved
 
 
-@dataclass(frozen=True)
-class FailedEarly:
-    """The changed test files have new failures. That is no verdict, and uses up no round."""
-
-    objection: str
-
-
 @dataclass(frozen=True, kw_only=True)
 class Verified:
     """The checks have run on the last save."""
@@ -151,4 +142,4 @@ class Inspected:
 
 
 Step = Prepare | AgentTurn | PersonTurn | Verify | Observe | Inspect
-StepResult = Ready | TurnResult | Edited | FailedEarly | Verified | Observed | Inspected | Verdict
+StepResult = Ready | TurnResult | Edited | Verified | Observed | Inspected | Verdict

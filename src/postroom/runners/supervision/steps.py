@@ -23,7 +23,6 @@ from postroom.runners.supervision.state_machine import RunState, awaiting_repair
 from postroom.runners.supervision.step_types import (
     AgentTurn,
     Edited,
-    FailedEarly,
     Inspect,
     Inspected,
     Observe,
@@ -183,7 +182,7 @@ class Steps:
             case PersonTurn():
                 return self._run_person_turn(step.problem)
             case Verify():
-                return self._verify(keep_edits=step.keep_edits, may_end_early=step.may_end_early)
+                return self._verify(keep_edits=step.keep_edits)
             case Observe():
                 return self._observe()
             case Inspect() if self._pull_review:
@@ -324,17 +323,13 @@ class Steps:
             missing=tuple(self.workspace.missing_from(saved.commit)),
         )
 
-    def _verify(self, *, keep_edits: bool, may_end_early: bool = False) -> Edited | FailedEarly | Verified | Verdict:
+    def _verify(self, *, keep_edits: bool) -> Edited | Verified | Verdict:
         run = self._run
         commit = str(self._observations.commit)
         self._observations.phase = "check"
         if run.lookahead:
             run.lookahead.give_way(self._journal)
         run.checks.merge(commit)
-        if may_end_early and not self._interim.has_seen_early_failure(commit):
-            objection = run.checks.run_changed_tests(commit, start=run.prepared.commit)
-            if objection:
-                return FailedEarly(objection)
         verification = run.checks.run(commit, keep_edits=keep_edits)
         suspects_base = self.job.needs_working_base and find_breakage(verification)
         if suspects_base and (verdict := self._preparation.recheck_base(run.placement)):

@@ -49,16 +49,6 @@ class Verifier(RecipeExecutor):
         """Return the results for a commit's tree, and run the checks that have none. The log calls it `name`."""
         return self._complete(commit, only, lambda missing: self.run(commit, name=name, only=missing))
 
-    def verify_first(self, commit: str, *, name: str, only: Selection) -> Verification:
-        """Like `verify`, with a setup that a following `verify_change` can keep."""
-
-        def run(missing: Selection) -> Verification:
-            if self.workspace.needs_own_setup(commit, self.recipe) and not self.workspace.has_own_setup(commit):
-                self.workspace.forget_setup()
-            return self.run(commit, name=name, only=missing)
-
-        return self._complete(commit, only, run)
-
     def verify_change(self, commit: str, *, keep_edits: bool) -> Verification:
         """Check the commit that is to be judged.
 
