@@ -9,7 +9,7 @@ from threading import Thread
 import pytest
 
 from cli.in_process import Keyboard
-from detect.projects import WORKFLOW, workflow
+from detect.projects import NODE, WORKFLOW, workflow
 from detect.trial import QUICK_PYTHON
 from requirements import require
 from runners.repositories import sh
@@ -208,6 +208,19 @@ def test_a_missing_version_is_named_only_beside_a_failure(check_change, verify, 
     assert "3.99" not in result.stderr
     sh(tmp_path / "project", "commit cart.py broken")
     assert "3.99" in verify(folder=tmp_path / "project").stderr
+
+
+@pytest.mark.parametrize("words", [[], ["--redetect"]], ids=["guessed", "proved"])
+def test_a_missing_node_of_nvmrc_is_named_only_beside_a_failure(check_change, verify, put_on_path, tmp_path, words):
+    require("node")
+    put_on_path("npm", 'test "$1" != test || exec node --test')
+    result = check_change(NODE | {".nvmrc": "99\n"}, {"cart.js": "exports.total = 1\n"}, *words)
+    assert result.returncode == 0, result.stderr
+    assert "Node 99" not in result.stderr
+    sh(tmp_path / "project", "commit cart.js broken")
+    result = verify(folder=tmp_path / "project")
+    assert result.returncode == 1
+    assert "Node 99" in result.stderr
 
 
 @pytest.mark.parametrize("install", [[], ["python3 -m venv .venv"]], ids=["before the tests", "in setup"])

@@ -192,7 +192,8 @@ class _Trial:
         proof.notes = [*self._rule_notes.sentences, *changes, *guess.notes, *proof.notes]
         is_written = self._project.check is not None
         outcome = conclude(self._prover, project, proof, is_written=is_written, has_dropped_failures=passes_together)
-        if all(result.has_passed and not result.old_failures for result in outcome.results):
+        is_flawless = all(result.has_passed and not result.old_failures for result in outcome.results)
+        if is_flawless and not steps.request.is_quarantined:  # `postroom verify` names them when a change fails
             notes = [f"The checks pass with another version than the project names. {problem}" for problem in missing]
             return replace(outcome, notes=[*outcome.notes, *notes])
         return replace(outcome, missing=missing)
