@@ -1,6 +1,7 @@
 """Tell what a command of CI is for, from its text and from the scripts that it calls. Nothing is executed."""
 
 import re
+import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Literal, NamedTuple
@@ -78,7 +79,7 @@ def has_browser_tests(script: str) -> bool:
 def _role(command: str, text: str) -> Role:
     if _DEPLOYS.search(re.sub(r"\b(echo|printf)\b.*", "", text)):
         return "deploy"
-    if _SKIPPED.match(command) or _installs_manager(command):
+    if _SKIPPED.match(command) or _installs_manager(command) or _describes_python(command):
         return "skip"
     if _FILES.match(command):
         return "file"
@@ -110,6 +111,14 @@ def _installs_manager(command: str) -> bool:
     if not match or not any(manager in command for manager in MANAGERS):
         return False
     return all(map(_TOOLING.fullmatch, match[1].split()))
+
+
+def _describes_python(command: str) -> bool:
+    """Return whether a command gives a standard module nothing to work on, as `python -m site` does."""
+    match = re.fullmatch(r"(?:\w+ run )?\S*python[\d.]* -[A-Z]*m (\w+)", command)
+    if not match:
+        return False
+    return match[1] in sys.stdlib_module_names and not scripts.runs_tests(command)
 
 
 def without_calls(text: str) -> str:
