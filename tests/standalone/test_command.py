@@ -107,11 +107,18 @@ def test_a_detected_recipe_is_remembered_until_ci_changes(shop, verify):
 
 
 def test_another_worktree_has_the_recipe_and_only_the_first_call_names_the_disk_space(shop, verify, tmp_path):
-    sh(shop, f"{DETECTABLE}; git worktree add -b other ../other")
+    (shop / "catalog").write_text("x" * 2_000_000)
+    sh(shop, f"git add catalog; git commit -m Catalog; {DETECTABLE}; git worktree add -b other ../other")
     assert "MB stay in a folder" in verify().stderr
     result = verify(folder=tmp_path / "other")
     assert result.returncode == 0
     assert "Looking for the checks" not in result.stderr
+    assert "MB stay" not in result.stderr
+
+
+def test_less_than_a_megabyte_of_disk_space_is_not_named(verify):
+    result = verify()
+    assert result.returncode == 0
     assert "MB stay" not in result.stderr
 
 

@@ -243,9 +243,9 @@ class BranchCheck:
 
     def _show_disk_use(self) -> None:
         with lock_workspace(self._config, is_quarantined=True) as folder:
-            self.dialog.say(
-                f"To speed up later calls, {size(folder) / 1e6:,.0f} MB stay in a folder that you may delete:"
-            )
+            size_mb = size(folder) / 1e6
+        if size_mb >= 1:
+            self.dialog.say(f"To speed up later calls, {size_mb:,.0f} MB stay in a folder that you may delete:")
             self.dialog.quote(str(folder.parent))
 
     @cached_property
