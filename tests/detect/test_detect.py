@@ -8,6 +8,7 @@ import pytest
 import tomlkit
 
 from detect.projects import CASE, IMPORT_CART, NODE, PYTHON, SHOP, WORKFLOW, under, workflow
+from postroom.onboarding.summary import describe_checks
 from postroom.verify.testing.linters import is_one_linter
 from requirements import require
 
@@ -390,6 +391,19 @@ def test_a_python_that_the_checks_do_not_need_is_no_problem(trial):
     assert trial.warnings == []
     assert outcome.missing == []
     assert "Python 3.99" in outcome.notes[0]
+
+
+def test_the_summary_names_a_test_step_of_ci_that_was_dropped_unless_it_has_a_reason(trial):
+    trial.install("tox", "exit 1")
+    trial.commit(PYTHON | workflow("tox -e py"))
+    trial.allows_ci = True
+    outcome = trial.run()
+    rows = dict(describe_checks(outcome, outcome.recipe))
+    assert rows["trial"] == "! partly proved: no check runs these test steps of CI: `tox -e py`"
+
+    outcome = trial.run(**outcome.settings, left_out={"tox *": "it only starts unittest"})
+    rows = dict(describe_checks(outcome, outcome.recipe))
+    assert rows["trial"].startswith("✓ proved")
 
 
 def test_the_tox_of_ci_comes_before_a_makefile(propose):

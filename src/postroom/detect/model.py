@@ -125,6 +125,8 @@ class TrialOutcome:
     """What the user has written, with what the trial has found. Empty if the trial was impossible."""
     gaps: list[str] = field(default_factory=list)
     """What the strict proof misses, as sentences. A recipe that the user has written keeps its verdict."""
+    replaced_steps: list[str] = field(default_factory=list)
+    """The test steps of CI that no check runs, and that have no reason. Only their test files are accounted for."""
     ci_ids: dict[str, str] = field(default_factory=dict)
     """The value of `from_ci` for the base that was tried."""
     is_behind_ci: bool = False

@@ -55,7 +55,13 @@ def conclude(
     if project.left_out and not is_written:
         recipe = with_findings(recipe, left_out=project.left_out)
     return TrialOutcome(
-        verdict=verdict, reason="; ".join(reasons), recipe=recipe, results=results, gaps=proof.gaps, notes=proof.notes
+        verdict=verdict,
+        reason="; ".join(reasons),
+        recipe=recipe,
+        results=results,
+        gaps=proof.gaps,
+        replaced_steps=proof.replaced_steps,
+        notes=proof.notes,
     )
 
 

@@ -101,6 +101,7 @@ class RecipeSearch:
                     recipe=tried.recipe,
                     results=tried.results,
                     gaps=tried.gaps,
+                    replaced_steps=tried.replaced_steps,
                     is_behind_ci=tried.is_behind_ci,
                     reached=list(dict.fromkeys([*outcome.reached, *tried.reached])),
                 )

@@ -7,6 +7,7 @@ from pathlib import Path
 from postroom.core.preview import Preview
 from postroom.core.settings import Runner
 from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict
+from postroom.detect.proof.account import list_names
 from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Rows, one_line
 from postroom.runners.configuration.permissions import describe_permissions
@@ -35,7 +36,10 @@ def describe_checks(outcome: TrialOutcome | None, recipe: Recipe) -> Rows:
         rows += [("check", _shorten(check.command)) for check in recipe.checks]
     else:
         rows.append(("check", "✗ not known" if outcome else "✗ none"))
-    if outcome and outcome.is_complete:
+    if outcome and outcome.is_complete and outcome.replaced_steps:
+        steps = list_names(outcome.replaced_steps)
+        rows.append(("trial", f"! partly proved: no check runs these test steps of CI: {steps}"))
+    elif outcome and outcome.is_complete:
         rows.append(("trial", "✓ proved: all test files and CI's other checks run, unless a note below names them"))
     elif outcome and outcome.gaps:
         rows.append(("trial", "! partly proved: the checks leave out what is listed below"))

@@ -23,6 +23,7 @@ from postroom.verify.testing import scripts
 
 MAX_NAME = 80
 UNEXPLAINED = "Steps of CI that no check runs, and that have no reason in `left_out`"
+REPLACED = "the checks start the tests in another way"
 TASK_RUNNER = re.compile(r"(tox|nox|hatch)\b")
 _SHARD = re.compile(r"--(test-)?shard[= ]\S+")
 _MAY_TEST = re.compile(r"(?i)(?<!la)tests?\b(?! +[-!\"$])")
@@ -224,5 +225,5 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
     if role == "build":
         return "it only builds"
     if unit_test_calls(command):
-        return "the checks start the tests in another way"
+        return REPLACED
     return ""

@@ -29,6 +29,7 @@ class Proof:
     results: list[PartResult]
     gaps: list[str] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    replaced_steps: list[str] = field(default_factory=list)
 
 
 class Prover:
@@ -173,6 +174,7 @@ class Prover:
             proof.gaps.append(f"{problem}: {', '.join(dict.fromkeys(names))}.")
         for reason, names in steps.excused.items():
             proof.notes.append(f"Postroom does not run these steps of CI: {list_names(names)}. Reason: {reason}.")
+        proof.replaced_steps = steps.excused.get(ci_steps.REPLACED, [])
 
     def describe(self, check: Check, base: BaseRun, judgement: Judgement) -> PartResult:
         tally = tally_of(base.results[check.name])
