@@ -33,6 +33,17 @@ def test_a_runner_that_exits_early_with_0_gets_a_warning(shop):
     assert "ended_early" in kinds(check_change(shop, FIX, check=PYTEST))
 
 
+def test_a_file_that_ends_its_process_under_node_is_named_and_does_not_pass(shop):
+    require("node")
+    commit(shop, {"rate.js": "module.exports = 5", "rate.test.js": f"{NODE}test('old', () => {{}})"})
+    tests = "test('a', () => {})\ntest('b', () => process.exit(0))\ntest('c', () => assert.fail())\n"
+    write(shop, {"exit.test.js": NODE + tests})
+    report = check_change(shop, "sed -i s/5/6/ rate.js", check="node --test")
+    assert "⚠️ `node --test` exits with 0, but has no result for `exit.test.js`" in lines(report)
+    assert "exit.test.js" not in statuses(report)
+    assert "passes_either_way" not in kinds(report)
+
+
 def test_a_changed_row_is_found_among_tests_with_one_title(shop):
     require("node")
     test = "for (const [a, b] of [[1, 5], [2, 7]]) test('rate', () => assert.equal(require('./rate')(a), b))"

@@ -3,7 +3,7 @@
 
 const { createHook } = require("async_hooks");
 const { ChildProcess } = require("child_process");
-const { existsSync } = require("fs");
+const { readFileSync } = require("fs");
 const path = require("path");
 const { Readable } = require("stream");
 const { Record } = require("./record.cjs");
@@ -119,7 +119,7 @@ class Run {
     const name = path.relative(watch.request().root, file);
     const failure = data.details.error;
     if (!failure) {
-      this.record.add({ file, name, outcome: "passed" });
+      if (!listEarlyExits().includes(file)) this.record.add({ file, name, outcome: "passed" });
       return;
     }
     this.hasOtherFailure = true;
@@ -146,12 +146,21 @@ class Run {
     const hasFailed = Boolean(process.exitCode);
     const lateErrors = hasFailed ? this.lateErrors : [];
     for (const late of lateErrors) this.record.add({ ...late, name: "Unhandled error", outcome: "error" });
-    if (existsSync(path.join(watch.FOLDER, `early-exit-${process.pid}`))) this.isCutShort = true;
+    for (const file of listEarlyExits()) {
+      this.record.add({ file, name: path.relative(watch.request().root, file), outcome: "unfinished" });
+      this.isCutShort = true;
+    }
     return this.record.finish({
       isWhole: this.hasEnded && !this.isCutShort && this.unfinished <= 0,
       failsOnlyByTests: hasFailed && !this.hasOtherFailure && !lateErrors.length && !THRESHOLD.test(options()),
     });
   }
+}
+
+/** Returns the test files that have ended their own process. Node has lost the results that these had yet to send. */
+function listEarlyExits() {
+  const notes = watch.attempt(() => readFileSync(path.join(watch.FOLDER, `early-exit-${process.pid}`), "utf8"));
+  return notes ? [...new Set(notes.trimEnd().split("\n"))] : [];
 }
 
 function outcomeOf(data) {

@@ -6,6 +6,8 @@ const path = require("path");
 const watch = require("./watch.cjs");
 
 const SNAPSHOT_READER = /node:internal\/test_runner\/snapshot|readSnapshotFile/;
+/** Read before any test runs, since the tests of a command line replace `process.argv`. */
+const TEST_FILE = process.argv[1];
 
 function attach() {
   watch.dropPreload();
@@ -22,7 +24,7 @@ function noteRead([file], findCaller) {
 function noteExit(_, findCaller) {
   const hasTests = process.moduleLoadList.includes("NativeModule internal/test_runner/harness");
   if (!hasTests || findCaller().includes("node:internal/test_runner/")) return;
-  fs.writeFileSync(path.join(watch.FOLDER, `early-exit-${process.ppid}`), "");
+  fs.appendFileSync(path.join(watch.FOLDER, `early-exit-${process.ppid}`), `${TEST_FILE}\n`);
 }
 
 module.exports = { attach };
