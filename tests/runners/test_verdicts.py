@@ -170,7 +170,7 @@ async def test_each_check_has_its_verdict_and_an_uncovered_file_is_named(rig, be
     ]
     _, lines = await begin(f"echo > web/a.js; echo > web/a.py; {FIX}", checks=checks, unchecked=["web/*.js"])
     assert lines[:3] == [
-        "❌ `lint` fails; `main` fails too, perhaps for another reason: the outputs cannot be compared",
+        "❌ `lint` fails; it fails on `main` too, with the same output",
         "⚠️ No check covers `cart.py`, `web/a.js`",
         '✅ `test "$MODE" = "a b"` passes',
     ]

@@ -100,7 +100,7 @@ def test_old_failures_are_not_excused_if_more_than_the_test_runner_may_have_fail
         ("a", "a :b :b", "a :b :b!", None, "fails_without_fix b"),
         ("a", "a :b :b-", "a :b :b!", None, "new_tests_unobserved b"),
         ("a old:x!", "a b old:x!", "a b old:x!", None, "passes_without_fix b"),
-        ("a", "a b", 1, None, "new_tests_unobserved"),
+        ("a", "a b", 1, None, "new_tests_unobserved b"),
         (0, 0, 0, None, "passes_without_fix"),
         (1, 0, 1, None, "new_tests_unobserved"),
     ],

@@ -140,6 +140,18 @@ def test_what_runs_after_the_change(facts_of, name, trees, finding):
     assert "run_unexplained" not in kinds
 
 
+def test_a_test_that_hangs_without_the_fix_is_named(facts_of):
+    command = CommandResult(124, "it took longer than 66 s", "", was_cut_off=True)
+    cut_off = CheckResult(step="check", script="pytest", command=command)
+
+    def hang_without_fix(index, result):
+        return cut_off if index == 1 else result
+
+    seen = follow_plan(facts_of("a new test"), CHANGES["a new test"], spoil=hang_without_fix)
+    report = Assessment(seen).report().to_text()
+    assert "It is not known whether test_new fails without the fix: it took longer than 66 s" in report
+
+
 def test_the_verdict_on_a_pass_needs_no_other_run(facts_of):
     assert not follow_plan(facts_of("a new test"), CHANGES["a new test"], wants_evidence=False).history
 

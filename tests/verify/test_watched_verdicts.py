@@ -132,7 +132,7 @@ def test_a_linter_that_gives_up_on_the_base_too_gets_a_warning(shop):
     report = check_change(shop, "echo 'fee: str = 1' >> cart.py", check=f"{sys.executable} -m mypy old.py cart.py")
     assert report.has_passed
     assert report.has_warnings
-    assert "may hide new findings" in lines(report)[0]
+    assert lines(report)[0].endswith("may hide new findings: `it gave up at a syntax error`")
 
 
 def test_a_red_linter_in_front_of_the_only_tests_is_not_excused(shop):

@@ -45,7 +45,7 @@ def test_only_a_new_message_counts_wherever_the_lines_have_moved(layout, file):
         [],
         1,
         [],
-        False,
+        "",
     )
 
     head = printed(layout, file, {2: "os is unused", 9: "fee is undefined"})
@@ -147,7 +147,7 @@ def test_a_script_of_one_linter_hides_no_later_step(command, output, is_alone):
     ],
 )
 def test_a_linter_that_gave_up_may_hide_new_findings(output):
-    assert compare_linter(failed(output), failed(output), renamed={}).is_partial
+    assert compare_linter(failed(output), failed(output), renamed={}).gap
 
 
 @pytest.mark.parametrize(("total", "new"), [(25, []), (26, []), (27, ["27 in total, instead of 26"])])
@@ -155,5 +155,5 @@ def test_lists_that_are_cut_are_compared_by_their_totals(total, new):
     base = failed("web/cart.js:1:1 lint/style/useConst\nFound 26 errors.")
     head = failed(f"web/cart.js:2:1 lint/suspicious/noDebugger\nFound {total} errors.")
     comparison = compare_linter(head, base, renamed={})
-    assert comparison.is_partial
+    assert comparison.gap == "it counts more than it lists"
     assert [diagnostic.describe() for diagnostic in comparison.new] == new

@@ -87,7 +87,7 @@ def reason_to_repeat(
         else:  # asking whether a path exists, or is empty or executable, leaves no trace
             may_notice = is_listed or not is_test_module(path, recipe)
         if may_notice:
-            return f"it may look for {path!r}"
+            return f"it may depend on {path!r}"
     if changed and not is_plain and _may_ask_about(changed, recipe.setup_script, listings, old, read):
         return "its scripts may ask about a changed file"
     return ""

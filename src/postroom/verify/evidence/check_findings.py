@@ -57,7 +57,10 @@ class CheckFindings:
             account = {test: status for test, status in account.items() if test.file in comparison.changed}
         findings = []
         if mixed and (reason := self._why_unobserved(mixed)):
-            findings.append(self._finding("new_tests_unobserved", paths, reason=reason, output=mixed.output))
+            tests = on_head.names(_having(account, "not_compared")) if on_head else []
+            findings.append(
+                self._finding("new_tests_unobserved", paths, tests=tests, reason=reason, output=mixed.output)
+            )
         elif mixed and mixed.tally and on_head:
             findings += self._without_fix(account, on_head, mixed.tally, paths=paths)
         elif mixed:
@@ -108,8 +111,8 @@ class CheckFindings:
         return self._finding("check_fails", tests=tests, reason=reason, output=self._head.output)
 
     def _verdict_on_linter(self, linter: LinterComparison) -> Finding:
-        if self._comparison.is_excused and linter.is_partial:
-            return self._finding("check_excused", reason="its findings are incomplete", output=self._head.output)
+        if self._comparison.is_excused and linter.gap:
+            return self._finding("check_excused", reason=linter.gap, output=self._head.output)
         if self._comparison.is_excused:
             return self._finding("check_excused", total=linter.old_count)
         names = [diagnostic.describe() for diagnostic in linter.new]

@@ -20,8 +20,8 @@ class LinterComparison(NamedTuple):
     """How many the base has too."""
     unclear_files: list[str]
     """The edited files in which an old finding may hide a new mistake."""
-    is_partial: bool = False
-    """Whether it has stopped early, or has listed only some findings."""
+    gap: str = ""
+    """Why it may have further findings, as a clause."""
 
 
 def compare_linter(
@@ -46,8 +46,10 @@ def compare_linter(
         return None
     old = [diagnostic for diagnostic in (now & before).elements() if diagnostic.file]
     unclear_files = {diagnostic.file for diagnostic in old if diagnostic.is_vague and diagnostic.file in edited}
-    is_partial = is_cut or any(_GIVES_UP.search(diagnostic.message) for diagnostic in now)
-    return LinterComparison(new, len(old), sorted(unclear_files), is_partial)
+    gap = "it counts more than it lists" if is_cut else ""
+    if any(_GIVES_UP.search(diagnostic.message) for diagnostic in now):
+        gap = "it gave up at a syntax error"
+    return LinterComparison(new, len(old), sorted(unclear_files), gap)
 
 
 def _count(diagnostics: Sequence[Diagnostic], renamed: Mapping[str, str]) -> Counter[Diagnostic]:

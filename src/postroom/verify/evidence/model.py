@@ -193,7 +193,7 @@ class Finding:
         if self.kind == "check_fails" and self.names:
             return "failure", "{check} has findings that {base} does not have: {names}"
         if self.kind == "check_excused" and self.reason:
-            return "warning", "{check} fails here and on {base}, and may hide new findings: it gave up or cut its list"
+            return "warning", "{check} fails here and on {base}, and may hide new findings: {reason}"
         if self.kind == "check_excused" and self.total:
             return "note", "{check} fails here and on {base}, with no new finding ({total} old)"
         if self.kind == "check_excused" and self.count:

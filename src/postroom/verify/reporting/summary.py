@@ -92,6 +92,9 @@ class Summary:
         if finding.kind not in VERDICTS or "base_fails" not in kinds or kinds.intersection(_BY_TEST):
             return ""
         if finding.kind == "check_fails":
+            outputs = [other.output for other in self._of_same_check(finding) if other.kind == "base_fails"]
+            if finding.output and finding.output in outputs:
+                return f"; it fails on {base} too, with the same output"
             return f"; {base} fails too, perhaps for another reason: the outputs cannot be compared"
         return f"; it fails on {base}"
 
