@@ -2,10 +2,8 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
-from typing import Any
+from dataclasses import dataclass
 
-from postroom.core.checks import as_table
 from postroom.core.preview import Preview
 from postroom.detect.candidates import node
 from postroom.detect.candidates.folder import Folder, table
@@ -13,7 +11,6 @@ from postroom.detect.parts import ProjectPart, folder_of
 from postroom.detect.remedies import find_error
 from postroom.detect.steps import TrialSteps
 from postroom.verify.preview.camera import find_obstacle, photograph
-from postroom.verify.preview.model import Session
 from postroom.verify.recipes.recipe import Recipe
 
 FORMAT = """\
@@ -49,20 +46,32 @@ _PASSWORD_FIELD = "type=.?password"
 class PreviewTrial:
     """What one start of a preview has shown."""
 
-    fault: str
-    """All that an agent needs to correct the preview, or "" if it starts and any login works."""
+    problem: str
+    """What is wrong, as a clause, or "" if it starts and any login works."""
     seen: str
     """The address and the title that the browser has reached."""
     page: str
-    """What is on that page."""
+    """What is on that page, and whatever may explain a problem."""
+
+    @property
+    def fault(self) -> str:
+        """All that an agent needs to correct the preview, or ""."""
+        return f"{self.problem}\n{self.page}" if self.problem else ""
 
 
 def try_preview(steps: TrialSteps, recipe: Recipe) -> PreviewTrial:
-    """Start the recipe's preview on the base, and log in."""
-    session = _open(steps, recipe)
-    if session.first_problem:
-        return PreviewTrial(fault=f"{session.first_problem}\n{session.describe()}", seen="", page="")
-    return PreviewTrial(fault="", seen=session.shots[0].location, page=session.describe())
+    """Start the recipe's preview on the base. The default start page is the one on which the login ends, or `/`."""
+    preview = recipe.preview
+    assert preview
+    default = "" if preview.login else "/"
+    session = photograph(steps.verifier(recipe), steps.commit, [preview.start_page or default])
+    problem = session.first_problem
+    if session.problem and session.output:
+        problem += f" ({find_error(session.output)})"
+    elif not preview.login and any(shot.status == 404 for shot in session.shots):
+        problem += "; set the preview's `start_page` to a page that exists"
+    seen = "" if problem else session.shots[0].location
+    return PreviewTrial(problem=problem, seen=seen, page=session.describe())
 
 
 def falls_short(steps: TrialSteps, preview: Preview | None) -> str:
@@ -83,23 +92,6 @@ def falls_short(steps: TrialSteps, preview: Preview | None) -> str:
     return f"the application has a login form ({forms[0]}), but the preview has no `login`" if forms else ""
 
 
-def prove(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> dict[str, Any] | None:
-    """Return the settings of a new preview that works. One that the user has written is only tried."""
-    if not steps.request.tries_preview:
-        return None
-    if steps.request.search == "preview":
-        previews = propose(steps, parts, recipe)
-    else:
-        previews = [recipe.preview] if recipe.preview else []
-    for preview in previews:
-        steps.progress.report("part", "preview")
-        fault = _find_fault(steps, recipe, preview)
-        if not fault:
-            return None if recipe.preview else as_table(preview)
-        steps.notes.append(f"`{preview.command}` gives no screenshots: {fault}.")
-    return None
-
-
 def propose(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> list[Preview]:
     """Return the previews to try. A front end comes before the server behind it."""
     if recipe.preview or not (steps.request.proposes_extras and steps.isolation.has_services):
@@ -116,23 +108,6 @@ def propose(steps: TrialSteps, parts: Sequence[ProjectPart], recipe: Recipe) -> 
 def _find_pages(steps: TrialSteps) -> list[str]:
     paths = steps.git.records("ls-tree", "-r", "--name-only", steps.commit)
     return [path for path in paths if _PAGE.search(path) and not _NOT_SERVED.search(path)]
-
-
-def _open(steps: TrialSteps, recipe: Recipe) -> Session:
-    """Take a picture of the start page. By default, that is the one on which the login ends, or else `/`."""
-    assert recipe.preview
-    default = "" if recipe.preview.login else "/"
-    return photograph(steps.verifier(recipe), steps.commit, [recipe.preview.start_page or default])
-
-
-def _find_fault(steps: TrialSteps, recipe: Recipe, preview: Preview) -> str:
-    """Return what is wrong with a preview, as a clause."""
-    session = _open(steps, replace(recipe, preview=preview))
-    if session.problem and session.output:
-        return f"{session.problem} ({find_error(session.output)})"
-    if not preview.login and any(shot.status == 404 for shot in session.shots):
-        return f"{session.first_problem}; set the preview's `start_page` to a page that exists"
-    return session.first_problem
 
 
 def _in_scripts(folder: Folder, directory: str, recipe: Recipe) -> Iterator[Preview]:

@@ -4,7 +4,6 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from postroom.core.checks import Check
-from postroom.core.preview import parse_preview
 from postroom.detect import ci, earlier, hook, previews, written_commands
 from postroom.detect.agent.loop import AgentLoop
 from postroom.detect.choice import Choice
@@ -146,20 +145,26 @@ class _Trial:
         """Try the recipe's preview. A new one is added only by the trial that searches for it."""
         steps = self._steps
         recipe = outcome.recipe
-        earlier_notes = steps.notes
-        steps.notes = list(outcome.notes)
+        notes = list(outcome.notes)
         if self._hook and not hook.is_among(recipe.checks):
-            steps.notes.append(hook.UNUSED)
-        if outcome.has_passed and not outcome.is_from_agent:
-            table = previews.prove(steps, self._parts, recipe)
-            if table:
-                outcome = replace(outcome, recipe=with_findings(outcome.recipe, preview=parse_preview(table)))
-            gap = previews.falls_short(steps, outcome.recipe.preview)
-            may_find = bool(gap or previews.propose(steps, self._parts, recipe))
-            outcome = replace(outcome, preview_gap=gap, is_preview_open=may_find and steps.request.search != "preview")
-        outcome = replace(outcome, notes=steps.notes)  # they hold only for this recipe
-        steps.notes = earlier_notes
-        return outcome
+            notes.append(hook.UNUSED)
+        if not (outcome.has_passed and steps.request.tries_preview) or outcome.is_from_agent:
+            return replace(outcome, notes=notes)
+
+        is_search = steps.request.search == "preview"
+        proposed = previews.propose(steps, self._parts, recipe)
+        written = [recipe.preview] if recipe.preview else []
+        for preview in proposed if is_search else written:
+            steps.progress.report("part", "preview")
+            problem = previews.try_preview(steps, replace(recipe, preview=preview)).problem
+            if problem:
+                notes.append(f"`{preview.command}` gives no screenshots: {problem}.")
+            elif is_search:
+                recipe = with_findings(recipe, preview=preview)
+                break
+        gap = previews.falls_short(steps, recipe.preview)
+        is_open = bool(gap or proposed) and not is_search
+        return replace(outcome, recipe=recipe, notes=notes, preview_gap=gap, is_preview_open=is_open)
 
     def _guess(
         self, proposer: CheckProposer, all_options: list[Options], *, own_hook: Check | None = None
