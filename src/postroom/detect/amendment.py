@@ -4,12 +4,12 @@ import re
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
-from os.path import commonpath
 
 from postroom.core.checks import MAX_CHECKS, REPORT, Check, port_of
 from postroom.detect.candidates.folder import Folder
 from postroom.detect.ci.roles import examine
 from postroom.detect.ci_history import CiCheck
+from postroom.detect.parts import folder_of, overlap
 from postroom.detect.versions import satisfies
 from postroom.verify.recipes.recipe import Recipe, reason_to_leave_out
 from postroom.verify.testing.commands import without_report
@@ -157,10 +157,9 @@ class Amendment:
 
     def _is_test_like(self, check: Check, step: CiCheck) -> bool:
         """Return whether a check runs tests in the folder and the language of a step."""
-        directories = [f"/{check.directory}", f"/{step.check.directory}"]
-        if commonpath(directories) not in directories:
+        if not overlap(check.directory, step.check.directory):
             return False
-        purpose = examine(without_report(check.command), replace(self.root, path=self.root.path / check.directory))
+        purpose = examine(without_report(check.command), folder_of(self.root, check.directory))
         if purpose.languages and step.purpose.languages and purpose.languages.isdisjoint(step.purpose.languages):
             return False
         return purpose.role == "test" or bool(REPORT.search(check.command))

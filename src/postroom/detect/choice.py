@@ -127,8 +127,7 @@ def _explain_missing_check(options: Options) -> PartResult:
     reason = "no tests were found" if name else "no check was found"
     if options.has_browser_tests:
         reason += ", except end-to-end tests, which are not tried"
-    result = PartResult(name=name, verdict="no_check", reason=reason)
-    return replace(result, remedy=find_remedy(result))
+    return PartResult(name=name, verdict="no_check", reason=reason)
 
 
 def _explain_change(first: Attempt, chosen: Attempt, options: Options) -> list[str]:

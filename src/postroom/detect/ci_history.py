@@ -107,7 +107,7 @@ def _read(root: Folder, tracked: Collection[str], earlier: Mapping[str, str]) ->
 
 
 def _copy(job: ResolvedJob, command: Command, root: Folder) -> CiCheck:
-    if not ci.usable([job], Notes()):  # it deploys, so its variables may lead to a live system
+    if job.deploys:  # its variables may lead to a live system
         check = Check(directory=command.directory, services=job.services, tools=job.definition.tools)
         return CiCheck(check, command.purpose, set(command.environment))
     unknown = {name: value for name, value in command.environment.items() if "${{" in value}

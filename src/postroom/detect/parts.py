@@ -73,6 +73,11 @@ def is_within(path: str, directory: str) -> bool:
     return not directory or f"{path}/".startswith(f"{directory}/")
 
 
+def overlap(first: str, second: str) -> bool:
+    """Return whether one of two folders is within the other."""
+    return is_within(first, second) or is_within(second, first)
+
+
 def find_enclosing(location: Location, locations: Collection[Location]) -> Location | None:
     """Return the innermost of the locations that holds this one, in the same language."""
     enclosing = [

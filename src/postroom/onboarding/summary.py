@@ -8,12 +8,12 @@ from postroom.core.preview import Preview
 from postroom.core.settings import Runner
 from postroom.detect.model import PartResult, TrialOutcome, TrialVerdict
 from postroom.detect.proof.account import list_names
+from postroom.git.limits import some_of
 from postroom.onboarding import accounts
 from postroom.onboarding.dialog import Rows, one_line
 from postroom.runners.configuration.permissions import describe_permissions
 from postroom.verify.recipes.recipe import Recipe
 
-SHOWN_TESTS = 5
 MAX_COMMAND = 120
 VERDICTS: dict[TrialVerdict, str] = {
     "proved": "✓ passes, and fails on broken code",
@@ -148,10 +148,7 @@ def _describe_result(result: PartResult) -> Rows:
         linters = "; ".join(_shorten(linter) for linter in result.linters)
         rows.append(("", f"also passing: {linters}"))
     if result.old_failures:
-        names = ", ".join(result.old_failures[:SHOWN_TESTS])
-        if len(result.old_failures) > SHOWN_TESTS:
-            names += f" and {len(result.old_failures) - SHOWN_TESTS} more"
-        rows.append(("", f"already failing on the base, as pull requests will say: {names}"))
+        rows.append(("", f"already failing on the base, as pull requests will say: {some_of(result.old_failures)}"))
     return rows
 
 

@@ -42,7 +42,7 @@ def usable(jobs: Iterable[ResolvedJob], notes: Notes) -> list[ResolvedJob]:
         deployments = (command.purpose.text for command in job.commands if command.purpose.role == "deploy")
         if not (roles & {"test", "lint", "browser"} or any(map(scripts.runs_tests, deployments))):
             continue
-        if job.definition.deploys or "deploy" in roles:
+        if job.deploys:
             notes.leave_out(job.definition.title, "it deploys or publishes")
         elif roles & {"test", "lint"}:
             kept.append(job)

@@ -47,6 +47,10 @@ class ResolvedJob:
     runs_postroom: bool = False
     """Whether it calls `postroom verify`. That runs the recipe, so it is not among the commands."""
 
+    @property
+    def deploys(self) -> bool:
+        return self.definition.deploys or any(command.purpose.role == "deploy" for command in self.commands)
+
 
 def resolve(job: CiJob, root: Folder) -> ResolvedJob:
     """Return the commands, services and system packages of a job. Raise Unusable if it is too large."""

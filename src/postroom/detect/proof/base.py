@@ -8,7 +8,7 @@ from postroom.detect import hook
 from postroom.detect.ci.roles import examine
 from postroom.detect.journal import Circumstances
 from postroom.detect.model import PartResult
-from postroom.detect.parts import folder_of, is_within
+from postroom.detect.parts import folder_of, overlap
 from postroom.detect.steps import TrialSteps
 from postroom.verify.evidence.comparison import Comparison, TreeResult
 from postroom.verify.evidence.tally import Tally
@@ -153,9 +153,7 @@ class BaseRuns:
 
     def _may_prepare(self, earlier: CheckRun, check: Check) -> bool:
         """Return whether a check's result may depend on an earlier one, such as a build or a formatter."""
-        directory = earlier.check.directory
-        overlaps = is_within(check.directory, directory) or is_within(directory, check.directory)
-        return bool(earlier.edits) or (overlaps and self._is_other(earlier))
+        return bool(earlier.edits) or (overlap(check.directory, earlier.check.directory) and self._is_other(earlier))
 
     def _is_other(self, run: CheckRun) -> bool:
         """Return whether a command has run that is neither a test suite nor a linter."""

@@ -12,7 +12,7 @@ from postroom.detect.ci.model import CiStep, Notes
 from postroom.detect.ci.roles import examine, has_browser_tests, without_calls
 from postroom.detect.ci.steps import is_side_check, is_threshold, provisions, runs_in_container
 from postroom.detect.commit_folder import open_commit
-from postroom.detect.parts import folder_of, is_within
+from postroom.detect.parts import folder_of, is_within, overlap
 from postroom.detect.proof import arguments
 from postroom.detect.proof.account import Account
 from postroom.git.listings import Listings
@@ -57,7 +57,7 @@ def list_omitted_checks(git: Git, recipe: Recipe) -> list[str]:
     jobs = ci.read_all(root, entries, unread)
     checks_before_merge = any(not job.definition.is_after_merge for job in jobs)
     for job in jobs:
-        if deploys(job) and not checks_changes(job):
+        if job.deploys and not checks_changes(job):
             continue
         has_known_check = any(command.purpose.role in ("test", "lint", "browser") for command in job.commands)
         if has_known_check or not (checks_before_merge and job.definition.is_after_merge):
@@ -79,7 +79,7 @@ def _find_unused_steps(job: ResolvedJob, recipe: Recipe, root: Folder, directory
     """Yield the name of each step that may check something and that the recipe lacks, with an excuse or ""."""
     for command in job.commands:
         is_check = command.purpose.role != "deploy" and not (provisions(command) or is_housekeeping(command))
-        if not is_check or is_elsewhere(command, directory):
+        if not (is_check and overlap(command.directory, directory)):
             continue
         has_tests = bool(unit_test_calls(command))
         if is_used(command, recipe, root) and not (has_tests and runs_in_container(command)):
@@ -90,7 +90,7 @@ def _find_unused_steps(job: ResolvedJob, recipe: Recipe, root: Folder, directory
         else:
             yield name_of(command.text), _find_reason(command, job)
     for step in job.definition.foreign_steps:
-        if not is_elsewhere(step, directory):
+        if overlap(step.directory, directory):
             yield name_of(step.script), _excuse_foreign_step(step, job)
 
 
@@ -141,11 +141,6 @@ def find_opaque_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder)
                 yield command
 
 
-def is_elsewhere(command: Command | CiStep, directory: str) -> bool:
-    """Return whether a command belongs to another project of the repository than the one in `directory`."""
-    return not (is_within(command.directory, directory) or is_within(directory, command.directory))
-
-
 def unit_test_calls(command: Command) -> list[str]:
     if command.purpose.role in ("lint", "install", "file"):
         return []
@@ -159,11 +154,7 @@ def checks_changes(job: ResolvedJob) -> bool:
     commands = [command for command in job.commands if not provisions(command)]
     if any(_may_check(command) or command.purpose.role == "browser" for command in commands):
         return True
-    return not deploys(job) and (bool(job.definition.foreign_steps) or any(map(is_unknown, commands)))
-
-
-def deploys(job: ResolvedJob) -> bool:
-    return job.definition.deploys or any(command.purpose.role == "deploy" for command in job.commands)
+    return not job.deploys and (bool(job.definition.foreign_steps) or any(map(is_unknown, commands)))
 
 
 def is_unknown(command: Command) -> bool:
@@ -216,7 +207,7 @@ def _find_reason(command: Command, job: ResolvedJob) -> str:
         return "CI lets it fail"
     if role == "browser":
         return "it runs end-to-end tests"
-    if job.definition.deploys or (deploys(job) and not _may_check(command)):
+    if job.definition.deploys or (job.deploys and not _may_check(command)):
         return "its job deploys or publishes"
     if is_threshold(command):
         return "a coverage threshold"
