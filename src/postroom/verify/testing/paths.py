@@ -20,7 +20,6 @@ class Paths:
     """Maps the names in a report to the files of a checkout. The check has run in `directory`."""
 
     def __init__(self, root: Path, directory: str, tracked: Collection[str]) -> None:
-        self.folder = root / directory
         self.tracked = frozenset(tracked)
         self._checkout = UntrustedFolder(root)
         self._roots = list(dict.fromkeys([f"{root}/", f"{os.path.realpath(root)}/"]))

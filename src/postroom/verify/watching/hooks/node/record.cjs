@@ -21,7 +21,7 @@ class Record {
     this.hidesFailure = false;
     this.isBroken = false;
     this.isClosed = false;
-    this.write({ event: "start", runner, folder: process.cwd() });
+    this.write({ event: "start", runner });
     this.flush();
     watch.claim({ keepsPreload: ["vitest", "node"].includes(runner) });
     if (watch.isMeasuring()) this.endMeasuring = require("./coverage/processes.cjs").beginRunner(runner);

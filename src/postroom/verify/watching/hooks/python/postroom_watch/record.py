@@ -25,7 +25,7 @@ class Record:
         self._files: dict[str, str] = {}
         self._variables = {name: os.environ[name] for name in ("PATH", "PYTHONPATH") if name in os.environ}
         self._path = os.path.join(WATCH, "records", f"{int(time.time() * 1000)}-{os.urandom(4).hex()}.jsonl")
-        self._write([{"event": "start", "runner": runner, "folder": os.getcwd()}])
+        self._write([{"event": "start", "runner": runner}])
         _remove_entry("PATH", SHIMS)
         if not os.path.isdir(COVERAGE):
             _remove_entry("PYTHONPATH", HOOKS)
