@@ -18,7 +18,6 @@ from postroom.git.gitdir import GitDirectory
 from postroom.programs import claude_settings, program_for
 from postroom.verify import mutation
 from postroom.verify.testing import reports
-from postroom.verify.testing.files import read_settings
 from postroom.verify.testing.model import BadReport
 from runners.repositories import files, make_repository, sh, workspace
 
@@ -46,6 +45,12 @@ def read_reports(root: Path, paths: list[Path]) -> object:
     return reports.read(paths, root=root, directory="", tracked=[], output="")
 
 
+def find_plain_build(root: Path) -> object:
+    """A build counts as plain only if it was read."""
+    is_read = os.path.lexists(root / "pom.xml") and reports.only_runs_java_tests("mvn test", root)
+    return SECRET if is_read else ""
+
+
 def read_claude_settings(root: Path) -> object:
     return claude_settings.of_argument("app/package.json", claude_settings.ProjectFolders(root, root, root))
 
@@ -68,7 +73,7 @@ ACCESSES: dict[str, tuple[str, str, Callable[[Path], object]]] = {
     "trial lists": (f"app/{SECRET}/cart.py", "", lambda root: [path.parent for path in project(root).files]),
     "trial expands scripts": ("app/package.json", PACKAGE, lambda root: roles.examine("npm test", project(root))),
     "trial breaks sources": ("app/cart.py", "", break_sources),
-    "package": ("package.json", PACKAGE, lambda folder: read_settings(folder, "package.json")),
+    "maven build": ("pom.xml", "<project/>", find_plain_build),
     "report": ("out/report.xml", REPORT, lambda root: read_reports(root, [root / "out/report.xml"])),
     "maven reports": (
         "java/app/target/surefire-reports/TEST-a.xml",
@@ -114,7 +119,7 @@ def test_an_access_stays_inside(tmp_path: Path, name: str, kind: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "name", ["trial reads", "trial lists", "trial expands scripts", "package", "claude settings", "maven reports"]
+    "name", ["trial reads", "trial lists", "trial expands scripts", "maven build", "claude settings", "maven reports"]
 )
 def test_links_inside_the_checkout_are_followed(tmp_path: Path, name: str) -> None:
     path, content, access = ACCESSES[name]

@@ -98,7 +98,8 @@ def test_a_newer_node_names_files():
 
 def java(root: Path, tool: str, tracked: list[str], output: str = "") -> SuiteReport:
     shutil.copytree(RECORDED / tool, root / {"maven": "target/surefire-reports"}.get(tool, "build/test-results/test"))
-    return read(find_conventional("./mvnw test", root), root=root, directory="", tracked=tracked, output=output)
+    files = find_conventional("./mvnw test", root, root=root)
+    return read(files, root=root, directory="", tracked=tracked, output=output)
 
 
 @pytest.mark.parametrize(("tool", "parameterized"), [("maven", "CartTest.counts"), ("gradle", "CartTest")])
@@ -134,8 +135,8 @@ def test_conventional_reports_are_not_found_through_links(tmp_path):
         (tmp_path / folder / "TEST-a.xml").touch()
     project = tmp_path / "project"
     (project / "target").symlink_to(tmp_path / "outside")
-    assert find_conventional("mvn test", project) == [project / "web/target/surefire-reports/TEST-a.xml"]
-    assert find_conventional("pytest", project) == []
+    assert find_conventional("mvn test", project, root=project) == [project / "web/target/surefire-reports/TEST-a.xml"]
+    assert find_conventional("pytest", project, root=project) == []
 
 
 def test_has_conventional():

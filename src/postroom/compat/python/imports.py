@@ -150,6 +150,7 @@ REMOVED_MODULES = {
     "verify.evidence.base_results": ["verify.evidence.samples"],
     "detect.proof.omitted_steps": ["detect.proof.ci_steps"],
     "detect.proof.imports": ["detect.proof.probes"],
+    "verify.testing.files": ["verify.testing.reports"],
     "verify.shelf": ["verify.check_workspace"],
     "verify.workspace_caches": ["verify.base_cache"],
 }

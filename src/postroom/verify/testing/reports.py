@@ -10,19 +10,19 @@ from pathlib import Path
 from postroom.core.text import plain
 from postroom.core.untrusted import UntrustedFolder
 from postroom.verify.testing import cargo, dialects, go, jest, pyunit, text
-from postroom.verify.testing.files import read_settings
 from postroom.verify.testing.junit import MAX_TESTS, Document
 from postroom.verify.testing.model import BadReport, SuiteReport
 from postroom.verify.testing.paths import Paths
 
 MAX_MB = 32
 """Of all the files of a report together."""
+_MAX_BUILD_BYTES = 256 * 1024
 
 _JAVA_TOOL = re.compile(r"""(?:^|[\s;&|(/"'])(?:mvn[wd]?|gradlew?)(?=$|[\s;&|)"'])""")
 _JAVA_TESTS = re.compile(
     r"(\w+=\S* )*(sh )?(\S*/)?(mvnw?|gradlew?)( (clean|test|-[Bqo]|--(batch-mode|quiet|offline|no-daemon|continue)))+"
 )
-_JAVA_EXTRAS = re.compile(r"<phase>test<|skipAfterFailure|finalizedBy|failFast")
+_JAVA_EXTRAS = re.compile(rb"<phase>test<|skipAfterFailure|finalizedBy|failFast")
 _JAVA_REPORTS = re.compile(r"/(target/(surefire|failsafe)-reports|build/test-results)(/|$)")
 _JAVA_BUILD = re.compile(r"(^|/)(pom\.xml|build\.gradle(\.kts)?)$")
 _NOT_SEARCHED = (".git", "node_modules", "junitreports")
@@ -83,11 +83,13 @@ def only_runs_java_tests(command: str, folder: Path) -> bool:
     """Return whether nothing but failed tests can fail a call of Maven or Gradle, once that has written a report."""
     if not _JAVA_TESTS.fullmatch(command.strip()):
         return False
+    project = UntrustedFolder(Path(os.path.realpath(folder)))
+    names = filter(project.stat, ("pom.xml", "build.gradle", "build.gradle.kts"))
     try:
-        builds = [read_settings(folder, name) for name in ("pom.xml", "build.gradle", "build.gradle.kts")]
-    except ValueError:
+        builds = [project.read(project.resolve(name), _MAX_BUILD_BYTES + 1) for name in names]
+    except OSError:
         return False
-    return not any(map(_JAVA_EXTRAS.search, builds))
+    return not any(len(build) > _MAX_BUILD_BYTES or _JAVA_EXTRAS.search(build) for build in builds)
 
 
 def has_conventional(command: str) -> bool:
@@ -95,18 +97,14 @@ def has_conventional(command: str) -> bool:
     return bool(_JAVA_TOOL.search(command))
 
 
-def find_conventional(command: str, folder: Path, *, root: Path | None = None) -> list[Path]:
-    """Return the report files of Maven and Gradle under a folder. No link below it is followed.
-
-    `folder` must be a real path, or else lead to another folder of the checkout `root`.
-    """
+def find_conventional(command: str, folder: Path, *, root: Path) -> list[Path]:
+    """Return the report files of Maven and Gradle under a folder of the checkout. No link below it is followed."""
     if not has_conventional(command):
         return []
-    if root:
-        try:
-            folder = root / UntrustedFolder(root).resolve(str(folder))
-        except OSError:
-            return []
+    try:
+        folder = root / UntrustedFolder(root).resolve(str(folder))
+    except OSError:
+        return []
     searched = UntrustedFolder(folder, trusts_parents=False)
     files = []
     for path, status in searched.walk(skip=lambda path: os.path.basename(path) in _NOT_SEARCHED):
