@@ -6,6 +6,7 @@ from postroom.verify.evidence.model import Base
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult, Verification
+from postroom.verify.testing.text import truncate
 
 MAX_REASON = 500
 NOT_FOUND = 127
@@ -26,7 +27,7 @@ def check_base(verifier: Verifier, base: Base, *, trusts_store: bool = True) -> 
     if not breakage:
         return ""
     reason = verifier.sanitize(f"on {base.name or 'the base'} at {base.commit:.7}, {breakage}")
-    return reason if len(reason) <= MAX_REASON else f"{reason[:MAX_REASON]}…"
+    return truncate(reason, MAX_REASON)
 
 
 def find_breakage(verification: Verification) -> str:

@@ -2,6 +2,8 @@
 
 import re
 
+from postroom.verify.testing.text import truncate
+
 MAX_CAUSE = 400
 MAX_LINE = 160
 _STATED_ERROR = re.compile(r"(?i)(^|\s)([\w.]*(error|exception):|fatal:|err_\w+)\s+\S+\s+\S")
@@ -13,7 +15,7 @@ _WARNING = re.compile(r"(?i)\W*(\w+ )?warn")
 def find_cause(output: str) -> str:
     """Return, on one line, the part of an output that most likely says why the command has failed."""
     lines = output.splitlines()
-    return _shorten(" | ".join(_without_repetition([lines[index] for index in _locate(lines)])), MAX_CAUSE)
+    return truncate(" | ".join(_without_repetition([lines[index] for index in _locate(lines)])), MAX_CAUSE)
 
 
 def end_with_cause(output: str, line_count: int) -> str:
@@ -50,10 +52,6 @@ def _without_repetition(lines: list[str]) -> list[str]:
         while start < min(len(words), len(previous)) and words[start] == previous[start]:
             start += 1
         if words[start:]:
-            parts.append(_shorten(" ".join(words[start:]), MAX_LINE if len(lines) > 1 else MAX_CAUSE))
+            parts.append(truncate(" ".join(words[start:]), MAX_LINE if len(lines) > 1 else MAX_CAUSE))
         previous = words
     return parts
-
-
-def _shorten(text: str, limit: int) -> str:
-    return text if len(text) <= limit else f"{text[: limit - 1]}…"

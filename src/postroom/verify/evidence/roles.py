@@ -13,6 +13,7 @@ from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence.declarations import declares_tests, is_source
 from postroom.verify.evidence.imports import Imports
 from postroom.verify.recipes.recipe import Recipe, is_test, patterns_for_tests, scripts_of
+from postroom.verify.testing import go
 
 _PLAINLY_TESTS = re.compile(
     r"(^|/)(tests/|test/(?!src/)|testdata/|test-d/|__\w+__/|conftest\.py$)|\.test(-d)?\.\w+$|_test\.go$"
@@ -24,7 +25,6 @@ _STARTS_TESTS = re.compile(r"(^|/)(run_?tests?|setupTests|conftest|[^/]*[.-]setu
 _TEST_WORDS = ("test", "spec", "e2e", "__mocks__", "__fixtures__")
 _MAY_IMPORT = "(import|from|require).*({words})|^[[:space:]]+([[:alnum:]_]+ )?[^[:space:]]*({words})[^(=]*$"
 """The second form is an entry in a list of imports."""
-_GO_MODULE = re.compile(r'(?m)^\s*module\s+"?([^\s"]+)')
 
 
 def select_tests(changed: Collection[str], old: "CommitFiles", new: "CommitFiles", snapshots: set[str]) -> set[str]:
@@ -129,7 +129,7 @@ class CommitFiles:
     def _find_go_modules(self) -> dict[str, str]:
         modules = {}
         for path, text in self.read([path for path in self.blobs if posixpath.basename(path) == "go.mod"]):
-            if module := _GO_MODULE.search(text):
+            if module := go.MODULE.search(text):
                 modules[posixpath.dirname(path)] = module[1]
         return modules
 

@@ -12,6 +12,8 @@ from postroom.verify.testing.paths import Paths
 
 SIGN = re.compile(r"(?m)^(ok  |FAIL|\?   )\t(\S+)(.*)")
 """The last line of a package."""
+MODULE = re.compile(r'(?m)^\s*module\s+"?([^\s"]+)')
+"""The name in a `go.mod`."""
 _EVENT = re.compile(r"=== (?:RUN|PAUSE|CONT|NAME) +(\S*)$|--- (PASS|FAIL|SKIP): (\S+) \(-?[\d.]+s\)$")
 _OUTCOMES: dict[str, CaseOutcome] = {"PASS": "passed", "FAIL": "failed", "SKIP": "skipped"}
 _FUNCTION = re.compile(r"[^/]*(/Test\w+)?")
@@ -104,7 +106,7 @@ def _find_packages(paths: Paths) -> dict[str, list[str]]:
     packages = defaultdict(list)
     for manifest in paths.named("go.mod"):
         folder = manifest.removesuffix("go.mod")
-        module = re.search(r'(?m)^module\s+"?([^\s"]+)', paths.read(manifest))
+        module = MODULE.search(paths.read(manifest))
         for path in tests:
             if module and path.startswith(folder):
                 packages[posixpath.dirname(f"{module[1]}/{path.removeprefix(folder)}")].append(path)

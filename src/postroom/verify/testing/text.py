@@ -28,17 +28,17 @@ def message(reason: str, trace: str = "", *, innermost_last: bool = False) -> st
     trace = "\n".join(line for line in lines if not _FOREIGN_FRAME.match(line)).strip()
     reason = plain(reason[:window]).strip()
     if not innermost_last and reason.partition("\n")[0] in trace.partition("\n")[0]:
-        return _truncate(trace or reason, MAX_MESSAGE)
+        return truncate(trace or reason, MAX_MESSAGE)
     first_line, *others = reason.split("\n")
     marked_by_pytest = {line[1:].strip() for line in lines if line.startswith("E ")}
     if len(first_line) + len(trace) < MAX_MESSAGE and marked_by_pytest.issuperset(map(str.strip, others)):
         reason = first_line
-    reason = _truncate(reason, MAX_MESSAGE // 2)
+    reason = truncate(reason, MAX_MESSAGE // 2)
     room = MAX_MESSAGE - len(reason) - 1
     if innermost_last and len(trace) > room:
         trace = "…\n" + trace[2 - room :].split("\n", 1)[-1]
-    return f"{reason}\n{_truncate(trace, room)}".strip()
+    return f"{reason}\n{truncate(trace, room)}".strip()
 
 
-def _truncate(text: str, max_length: int) -> str:
+def truncate(text: str, max_length: int) -> str:
     return text if len(text) <= max_length else f"{text[: max_length - 1]}…"
