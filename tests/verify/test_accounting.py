@@ -1,5 +1,6 @@
 """Changes whose results could fall between two rules, with the real test runners."""
 
+import shutil
 import sys
 
 import pytest
@@ -42,6 +43,14 @@ def test_a_file_that_ends_its_process_under_node_is_named_and_does_not_pass(shop
     assert "⚠️ `node --test` exits with 0, but has no result for `exit.test.js`" in lines(report)
     assert "exit.test.js" not in statuses(report)
     assert "passes_either_way" not in kinds(report)
+
+
+def test_a_report_without_files_is_matched_by_the_titles(shop):
+    require("node")
+    commit(shop, {"rate.js": "module.exports = 5", "rate.test.js": f"{NODE}test('old', () => {{}})\n"})
+    fix = "sed -i s/5/6/ rate.js; echo \"test('new', () => assert.equal(require('./rate'), 6))\" >> rate.test.js"
+    unwatched = f"env -i {shutil.which('node')} --test --test-reporter=junit --test-reporter-destination={{report}}"
+    assert "✅ `new` fails without the fix" in lines(check_change(shop, fix, check=unwatched))
 
 
 def test_a_changed_row_is_found_among_tests_with_one_title(shop):
