@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from detect.projects import IMPORT_CART, PYTHON, SHOP
+from detect.projects import IMPORT_CART, PYTHON, SHOP, workflow
 from postroom.detect.journal import Journal, recipes_folder
 from postroom.detect.model import Budget, TrialOutcome
 from postroom.git.repository import Git
@@ -40,6 +40,25 @@ def test_an_interrupted_trial_goes_on_and_still_knows_its_hosts(trial, config):
     trial.steps.clear()
     assert trial.run(resumes=True, checks=[TESTS]).is_complete
     assert trial.steps == ["fetch", "stored result"]
+
+
+def test_a_guess_whose_results_are_stored_needs_no_setup(trial):
+    trial.commit(PYTHON | workflow("python -m unittest"))
+    trial.allows_ci = True
+    trial.run(resumes=True)
+    assert "setup" in trial.steps
+
+    trial.steps.clear()
+    assert trial.run(resumes=True).is_complete
+    assert trial.steps == ["fetch", "stored result"]
+
+
+def test_a_suite_of_an_unknown_runner_is_not_repeated_for_the_linter_after_it(trial):
+    files = {"requirements.txt": "", "lint.sh": "python3 -m ast cart.py\n"}
+    trial.commit(SHOP | files | workflow("sh lint.sh"))
+    trial.allows_ci = True
+    assert len(trial.run().recipe.checks) == 2
+    assert trial.steps.count("check tests") == 1
 
 
 def test_an_added_check_gets_the_files_of_a_suite_whose_result_is_stored(trial):
