@@ -251,7 +251,8 @@ class Assessment:
             ]
         findings = [*new, *old]
 
-        if paths := self._not_run & changes.tests.keys():
+        unfinished = {name for result in self._head.results.values() for name in result.unfinished}
+        if paths := self._not_run.intersection(changes.tests) - unfinished:  # those have their own warning
             findings.append(Finding.about("not_run", paths))
         if paths := self._not_run - changes.tests.keys():
             findings.append(Finding.about("other_files_not_run", paths))
