@@ -3,13 +3,17 @@
 import json
 import time
 from contextlib import suppress
+from dataclasses import fields
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from postroom.core.files import write_atomically
 from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
 from postroom.sandbox.config import SandboxConfig
+from postroom.verify.recipes.project import COMMAND_SETTINGS, Project
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.recipes.recipe_sources import with_findings
 from postroom.verify.results import KEEP_FAILURE_S, KEEP_PASS_S, digest
 
 
@@ -21,10 +25,11 @@ class Remembered(NamedTuple):
 
 
 class RecipeMemory:
-    """Has a file for each `key`, which stands for the settings."""
+    """Has a file for each `key`, which stands for the settings. `written` are those settings."""
 
-    def __init__(self, config: SandboxConfig, key: str = "") -> None:
+    def __init__(self, config: SandboxConfig, written: Recipe, key: str = "") -> None:
         self._file = recipes_folder(config) / f"{key}.json"
+        self._written = written
         with suppress(OSError):  # release 0.7 had a folder for each worktree
             Path(config.data, "recipes", digest(config.repository)[:8], self._file.name).rename(self._file)
 
@@ -57,5 +62,17 @@ class RecipeMemory:
     def _read(self, file: Path) -> Remembered | None:
         with suppress(OSError, ValueError, TypeError, KeyError):  # missing, or of another release
             commit, values = json.loads(file.read_text())
+            if "recipe" not in values:
+                values = self._upgrade(values)
             return Remembered(commit, TrialOutcome.from_json(values))
         return None
+
+    def _upgrade(self, values: dict[str, Any]) -> dict[str, Any]:
+        """Convert an outcome that release 0.6 has stored, in which each setting is a field of its own."""
+        project = Project.of({name: values[name] for name in COMMAND_SETTINGS if values.get(name)})
+        findings = {name: value for name, value in vars(project).items() if value}
+        if project.checks:
+            findings |= {"setup": None, "check": None}
+        recipe = with_findings(self._written, **findings, ci=True)
+        kept = {field.name: values[field.name] for field in fields(TrialOutcome) if field.name in values}
+        return kept | {"recipe": recipe.as_json()}

@@ -232,7 +232,7 @@ class RecipeChooser:
             self.config.sandbox,
             self.config.wrapper,
         )
-        return RecipeMemory(self.config, key)
+        return RecipeMemory(self.config, self.recipe, key)
 
 
 def _identify(check: Check) -> str:
