@@ -47,7 +47,7 @@ REGROUPED = {
     ("runners.", "runners.status"): "logs obstacles views visibility",
     ("verify.", "verify.recipes"): "project project_file provisional recipe recipe_sources",
     ("verify.", "verify.environment"): "base_cache caches check_workspace conditions environments inputs "
-    "setup_record setups",
+    "setup_record setups shelf",
     ("verify.", "verify.execution"): "check_command executor flaky hangs verifier",
     ("verify.", "verify.reporting"): "assessment markdown report summary text",
 }
@@ -151,7 +151,6 @@ REMOVED_MODULES = {
     "detect.proof.omitted_steps": ["detect.proof.ci_steps"],
     "detect.proof.imports": ["detect.proof.probes"],
     "verify.testing.files": ["verify.testing.reports"],
-    "verify.shelf": ["verify.check_workspace"],
     "verify.workspace_caches": ["verify.base_cache"],
 }
 """Each offers the public names of the modules that replaced it. A package lists none."""

@@ -7,7 +7,7 @@ and Postroom's own git works with the user's configuration and an index that com
 import os
 import time
 from collections.abc import Callable, Collection, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from functools import cached_property
 from pathlib import Path
 
@@ -21,17 +21,17 @@ from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox.isolation import Area, Isolation
 from postroom.verify import inventory
 from postroom.verify.environment import caches, environments
-from postroom.verify.environment.base_cache import BaseCache, move
+from postroom.verify.environment.base_cache import BaseCache
 from postroom.verify.environment.conditions import conditions_of, versions_of
 from postroom.verify.environment.inputs import GIT, ReadWatcher
 from postroom.verify.environment.setup_record import SetupRecord
 from postroom.verify.environment.setups import reason_to_repeat, runs_only_package_managers
+from postroom.verify.environment.shelf import RECORD, SHELF, swap_setups
 from postroom.verify.inventory import Inventory
 from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.results import digest
 
 HOME = "home"
-_SETUP_FOLDERS = ("checkout", "environments", "indexes", "downloads", HOME)
 
 
 class CheckWorkspace:
@@ -73,8 +73,8 @@ class CheckWorkspace:
         self._home = UntrustedFolder(folder / HOME)
         self._environments = UntrustedFolder(folder / "environments")
         self._movable: list[str] = []
-        self._state_file = folder / "state.json"
-        self._shelf = folder / "shelf"
+        self._state_file = folder / RECORD
+        self._shelf = folder / SHELF
         self._setup_reason = ""
         self._setup_of_change = ""
         """Where the setup ran that has served the last whole run on a change."""
@@ -249,7 +249,7 @@ class CheckWorkspace:
         return True
 
     def _load(self, folder: Path) -> SetupRecord | None:
-        state = SetupRecord.load(folder / self._state_file.name)
+        state = SetupRecord.load(folder / RECORD)
         try:
             if state:
                 self._listings.entries(state.ran_on)
@@ -271,28 +271,8 @@ class CheckWorkspace:
         return len(changed(self._base, state.ran_on)) < len(changed(self._base, shelved.ran_on))
 
     def _swap(self, present: SetupRecord | None, shelved: SetupRecord | None, commit: str) -> None:
-        """Exchange the files with those on the shelf. The caches stay, but each setup takes its downloads along."""
         self._set_up_for = ""
-        workspace = UntrustedFolder(self._folder)
-        downloads = UntrustedFolder(self._folder / "downloads")
-        cache = self._open_caches(commit)
-        is_intact = cache.restore(present.cached if present else {})
-        if present and present.cached:
-            cache.restore({}, aside=downloads)
-        taken = self._folder / "old"
-        move_to_trash(taken)
-        with suppress(FileNotFoundError):
-            self._shelf.rename(taken)
-        for path in _SETUP_FOLDERS:
-            move(workspace, UntrustedFolder(self._shelf), path)
-            move(UntrustedFolder(taken), workspace, path)
-        for path in self._cache_paths(commit):
-            move(UntrustedFolder(self._shelf), workspace, path)
-        if present and is_intact:
-            present.save(self._shelf / self._state_file.name)
-        if shelved and shelved.cached:
-            cache.bring_back(shelved.cached, downloads)
-            shelved.cached = cache.differences()
+        swap_setups(self._folder, present, shelved, self._open_caches(commit), self._cache_paths(commit))
 
     def _open_caches(self, commit: str) -> BaseCache:
         folders = self._cache_paths(commit) if self.backs_up_caches else []
