@@ -31,6 +31,18 @@ from postroom.verify.reporting.text import render_section
 
 _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 _FOR_REVIEW = ("program", "review_usd", "review_minutes", "share_login")
+_IN_SANDBOX = "other people's code belongs in the sandbox, so leave out --local"
+_INSTALLS = "it uses what is installed in this clone, and has no sandbox"
+_FOR_LOCAL_FAILURE = "activate or install the project's environment, or name the test command with --check"
+_NOT_LOCAL = {
+    "ref": ("REF", f"it checks your own work, and {_IN_SANDBOX}"),
+    "review": ("--review", f"a reviewer writes tests, and {_IN_SANDBOX}"),
+    "setup": ("--setup", _INSTALLS),
+    "redetect": ("--redetect", _INSTALLS),
+    "install_tools": ("--install-tools", _INSTALLS),
+    "allow_hosts": ("--allow-host", _INSTALLS),
+    "registry_logins": ("--registry-login", _INSTALLS),
+}
 
 
 def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Sequence[str]) -> list[str]:
@@ -46,6 +58,7 @@ def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Seque
     "--base", metavar="REF", help="What to merge into. Default: the pull request's target, or the default branch."
 )
 @click.option("--strict", is_flag=True, help="Exit with 1 on a warning too.")
+@click.option("--local", is_flag=True, help="Check your own work with what is installed in this clone. This is quick.")
 @click.option("--setup", metavar="COMMAND", help="Install the dependencies with this command.")
 @click.option("--check", metavar="COMMAND", help="Run the tests with this command.")
 @click.option("--redetect", is_flag=True, help="Look for the checks and their hosts again.")
@@ -98,6 +111,8 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
     uncommitted work. This needs no daemon, token or `init`, and changes none of your files or branches. Only --review
     needs a model.
 
+    With --local, nothing is installed: the tests run in a copy of this clone, with your rights and variables.
+
     The exit code is 0 if the change passes, 1 if it fails, and 3 if it could not be checked.
     """
     if [github, markdown, output.as_json()].count(True) > 1:
@@ -105,6 +120,8 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
     for name in _FOR_REVIEW:
         if not options["review"] and options[name] != getattr(VerifyOptions, name):
             raise WrongUsage(f"--{name.replace('_', '-')} needs --review")
+    if options["local"]:
+        _refuse_beside_local(options)
     if isinstance(sys.stdout, TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # the locale may lack the marks, or a file's name
     text_stream = sys.stderr if markdown or output.as_json() else sys.stdout
@@ -135,10 +152,16 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
     return 1 if not report.has_passed or (strict and report.has_warnings) else 0
 
 
+def _refuse_beside_local(options: dict[str, Any]) -> None:
+    for name, (argument, reason) in _NOT_LOCAL.items():
+        if options[name] not in (None, False, []):
+            raise WrongUsage(f"--local takes no {argument}: {reason}")
+
+
 def _check(
     options: VerifyOptions, before_review: Callable[[ChangeReport], None], *, shows_time: bool
 ) -> tuple[ChangeReport, list[str], str]:
-    """Return the report, the commands that add a reviewer's tests, and a hint about registry logins.
+    """Return the report, the commands that add a reviewer's tests, and a hint for checks that cannot run.
 
     No error may end the command with 1, which would blame the change.
     """
@@ -148,6 +171,11 @@ def _check(
     try:
         git = find_repository(Path.cwd())
         configuration = configure(git, load_settings({}) if has_settings() else None)
+        if options.local:
+            from postroom.standalone.local import LocalCheck
+
+            local = LocalCheck(clone=git, options=options, configuration=configuration, dialog=terminal, timer=timer)
+            return local.run(), [], _FOR_LOCAL_FAILURE
         check = BranchCheck(
             git=git,
             options=options,

@@ -64,12 +64,16 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
     report = assessment.report()
     if not (is_guessed and report.has_passed):
         return Attempt(checked, report, problems)
-    if ignored := assessment.ignored_failures:
+    require_honest_exit_code(assessment.ignored_failures)
+    return Attempt(checked, report, blindness=assessment.blindness)
+
+
+def require_honest_exit_code(ignored: list[str]) -> None:
+    if ignored:
         raise CannotCheck(
             f"the check exits with 0 although tests fail: {some_of(ignored)}",
             hint="give --check a command that runs the tests, and exits with their result",
         )
-    return Attempt(checked, report, blindness=assessment.blindness)
 
 
 def _sort_out_failures(

@@ -152,6 +152,7 @@ class BranchCheck:
             base=revisions.base,
             recipe=recipe,
             completes=self.options.check is not None,
+            is_own_work=self.options.ref is None,
             learns_hosts=self._config.sandbox and not knows_hosts,
             configuration=self.configuration,
             config=self._config,
@@ -237,6 +238,8 @@ class BranchCheck:
                 self.dialog.say("Waiting for another `postroom verify` in this clone.")
                 stack.enter_context(locked(folder, timeout_s=MAX_WAIT_S))
             is_first_call = not self._transcript.file.exists()
+            if is_first_call and self.options.ref is None and self.options.setup != "":
+                self.dialog.say("This installs the project anew. To use what this clone has, add --local.")
             yield
             if is_first_call:
                 self._show_disk_use()

@@ -31,6 +31,7 @@ class VerifyOptions:
     review_usd: float = DEFAULT_BUDGET_USD
     review_minutes: float = 20
     share_login: bool = False
+    local: bool = False
 
 
 class Revisions(NamedTuple):

@@ -40,6 +40,7 @@ class RecipeChooser:
     """What the command line, the runner and the base's file say."""
     completes: bool
     """Whether a setup may be added to a written check."""
+    is_own_work: bool
     learns_hosts: bool
     configuration: Configuration
     redetect: bool
@@ -211,6 +212,8 @@ class RecipeChooser:
         for advice in (*outcome.missing, *self.transcript.login_advice):
             self.dialog.say(advice)
         hint = f"postroom verify --setup COMMAND --check COMMAND  # or commit a {FILE} to the base"
+        if self.is_own_work:
+            hint = f"postroom verify --local  # if your tests run in this clone. Or else: {hint}"
         raise CannotCheck(f"on {self.base.name}, {outcome.reason}", hint=hint)
 
     @cached_property

@@ -38,7 +38,10 @@ def find_revisions(
         revisions = Revisions(head, options.ref, base, subject=_full_name(git, options.ref) or head)
     else:
         revisions = _working_tree(git, base or _default_base(git, runner_base), private, dialog)
-    _require_change(git, revisions)
+    if options.local:  # what is installed may not fit the base's newer commits
+        fork = git.query("merge-base", revisions.base.commit, revisions.head) or revisions.base.commit
+        revisions = revisions._replace(base=revisions.base._replace(commit=fork))
+    _require_change(git, revisions, is_local=options.local)
     return revisions
 
 
@@ -85,7 +88,7 @@ def _working_tree(git: Repository, base: Base, private: Sequence[str], dialog: D
     return Revisions(work.commit, name, base, subject=branch or head)
 
 
-def _require_change(git: Repository, revisions: Revisions) -> None:
+def _require_change(git: Repository, revisions: Revisions, *, is_local: bool) -> None:
     """Refuse what cannot be checked, before any time is spent on the recipe."""
     head, name, base, *_ = revisions
     if not git.query("merge-base", base.commit, head):
@@ -98,6 +101,8 @@ def _require_change(git: Repository, revisions: Revisions) -> None:
         raise CannotCheck(f"{name} cannot be merged into {base.name}: {conflict}", hint=hint) from None
     if git.tree_of(merged) == git.tree_of(base.commit):
         hint = f"name a branch or pull request, or check the last commit: postroom verify {head:.10} --base {head:.10}~"
+        if is_local:
+            hint = "to check the last commit: postroom verify --local --base HEAD~"
         raise CannotCheck(f"{name} has no changes that {base.name} lacks", hint=hint)
 
 

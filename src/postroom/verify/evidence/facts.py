@@ -20,8 +20,11 @@ from postroom.verify.model import Verification
 from postroom.verify.recipes.recipe import Recipe, covers, scripts_of
 from postroom.verify.testing.model import SuiteReport
 
-Doubt = Literal["guessed", "written"] | None
-"""Where a recipe comes from that has to show that it can fail. A written one has to only if source has changed."""
+Doubt = Literal["guessed", "written", "installed"] | None
+"""Why a recipe has to show that it can fail. A written one has to only if source has changed.
+
+With the user's installed environment, the tests may run other code than that of the checkout.
+"""
 
 
 @dataclass(frozen=True)

@@ -21,7 +21,7 @@ Kind = Literal[
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
     "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
-    "old_tests_not_compared",
+    "old_tests_not_compared", "installed_environment", "installed_may_be_old",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
@@ -39,6 +39,8 @@ SHOWN_REMARK = 600
 WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
+    "installed_environment": ("note", "The checks ran with your installed environment"),
+    "installed_may_be_old": ("note", "Nothing was installed for the changed {paths}"),
     "setup_reused": ("note", "Setup was not run again, since the change does not seem to affect what it installs"),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),

@@ -39,6 +39,8 @@ class RecipeExecutor:
     workspace: VerifierWorkspace
     shell: Shell
     """Its area is replaced by that of the workspace."""
+    source: Git | None = None
+    """The repository with the commits, if that is not the user's clone."""
     instruments: Instruments = field(default_factory=dict)
     samples: Mapping[str, Sample] = field(default_factory=dict)
     """For the checks that list the tests which they do not run."""
@@ -201,7 +203,7 @@ class RecipeExecutor:
 
     @property
     def git(self) -> Git:
-        return Git(self.shell.isolation.config.repository)
+        return self.source or Git(self.shell.isolation.config.repository)
 
 
 def _is_infrastructure_failure(result: CheckResult) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from postroom.verify.coverage.model import FileLines
+from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence import blindness
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
 from postroom.verify.evidence.check_findings import CheckFindings
@@ -216,6 +217,10 @@ class Assessment:
             findings.append(Finding("merged", base=change.base.name, commit=change.base.commit))
         if self._head.is_clean:
             findings.append(Finding("clean_checkout"))
+        if self._facts.doubt == "installed":
+            findings.append(Finding("installed_environment"))
+            if manifests := [path for path in self._changes.code if is_manifest(path)]:
+                findings.append(Finding.about("installed_may_be_old", manifests))
         for comparison in self._comparisons:
             findings += CheckFindings(comparison).verdict()
         if self._head.reuses_setup:

@@ -13,11 +13,11 @@ MARKS: dict[Level, str] = {"failure": "❌", "warning": "⚠️", "good": "✅",
 """By level, in the order in which findings are listed."""
 MAX_NOTE_LINES = 2
 MAX_NOTE_LENGTH = 140
-_IN_HEADING = ("merged", "clean_checkout")
+_IN_HEADING = ("merged", "clean_checkout", "installed_environment")
 _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
 _FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run", "old_tests_not_compared")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
-_ESSENTIAL = (*VERDICTS, "single_lines_not_run", "lines_partly_measured")
+_ESSENTIAL = (*VERDICTS, "installed_may_be_old", "single_lines_not_run", "lines_partly_measured")
 
 
 class Line(NamedTuple):
@@ -47,8 +47,10 @@ class Summary:
         for finding in self._findings:
             if finding.kind == "merged":
                 heading += f", as if merged into {self._quote(finding.base)} at {finding.commit[: max(len(commit), 7)]}"
-        if any(finding.kind == "clean_checkout" for finding in self._findings):
-            heading += ", in a clean checkout"
+            elif finding.kind == "clean_checkout":
+                heading += ", in a clean checkout"
+            elif finding.kind == "installed_environment":
+                heading += ", with your installed environment"
         return heading
 
     @property

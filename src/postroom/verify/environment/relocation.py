@@ -1,0 +1,73 @@
+"""Copy files out of a clone, and replace the clone's path in them with that of the copy."""
+
+import fcntl
+import os
+import re
+import shutil
+import stat
+import sys
+from collections.abc import Collection
+from contextlib import suppress
+from pathlib import Path
+from typing import BinaryIO
+from urllib.parse import quote
+
+MAX_TEXT_BYTES = 256 * 1024
+"""The path stands in small files: `.pth` files, the first lines of scripts, and pnpm's shims."""
+_FICLONE = 0x40049409
+"""Linux's request to share the blocks of another file."""
+
+
+class Relocation:
+    """Moves paths from some `origins`, such as a worktree and its main clone, to the folder `target`."""
+
+    def __init__(self, origins: Collection[Path], target: Path) -> None:
+        self._target = target
+        self._replacements = {}
+        for origin in origins:
+            self._replacements[quote(os.fsencode(origin)).encode()] = quote(os.fsencode(target)).encode()  # in a URL
+            self._replacements[os.fsencode(origin)] = os.fsencode(target)
+        paths = sorted(self._replacements, key=len, reverse=True)  # a worktree may be inside its clone
+        alternatives = b"|".join(map(re.escape, paths))
+        self._pattern = re.compile(rb"(?<![\w.-])(?:%s)(?![\w.+@~\x80-\xff-])" % alternatives)
+
+    def in_text(self, text: str) -> str:
+        return os.fsdecode(self._in_bytes(os.fsencode(text)))
+
+    def copy(self, origin: Path, path: str, status: os.stat_result) -> None:
+        """Copy a file, a link or an empty folder. Nothing may have its place in the target."""
+        original = f"{origin}/{path}"
+        copy = f"{self._target}/{path}"
+        if stat.S_ISDIR(status.st_mode):
+            os.mkdir(copy, stat.S_IMODE(status.st_mode) | stat.S_IRWXU)
+        elif stat.S_ISLNK(status.st_mode):
+            os.symlink(self._follow(origin, path), copy)
+        else:
+            with open(original, "rb") as source, open(copy, "xb") as file:
+                self._write(source, file, status.st_size)
+            os.chmod(copy, stat.S_IMODE(status.st_mode))
+            os.utime(copy, ns=(status.st_atime_ns, status.st_mtime_ns))
+
+    def _follow(self, origin: Path, path: str) -> str:
+        """Return where the copy of a link leads. A relative link out of the clone keeps its destination."""
+        link = os.readlink(origin / path)
+        destination = Path(os.path.normpath((origin / path).parent / link))
+        if os.path.isabs(link) or not destination.is_relative_to(origin):
+            return self.in_text(str(destination))
+        return link
+
+    def _write(self, source: BinaryIO, file: BinaryIO, size: int) -> None:
+        if size <= MAX_TEXT_BYTES:
+            content = source.read()
+            file.write(content if b"\0" in content else self._in_bytes(content))
+            return
+        if sys.platform == "linux":
+            with suppress(OSError):  # most file systems cannot
+                fcntl.ioctl(file, _FICLONE, source.fileno())
+                return
+        shutil.copyfileobj(source, file)
+
+    def _in_bytes(self, content: bytes) -> bytes:
+        if not any(path in content for path in self._replacements):  # that is much quicker than the pattern
+            return content
+        return self._pattern.sub(lambda match: self._replacements[match[0]], content)

@@ -1,0 +1,50 @@
+"""Which paths follow a clone into its copy."""
+
+import os
+from pathlib import Path
+
+import pytest
+
+from postroom.verify.environment.relocation import Relocation
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("#!/code/shop/.venv/bin/python", "#!/copy/.venv/bin/python"),
+        ("/code/shop:/code/shop/bin", "/copy:/copy/bin"),
+        ("'/code/shop'", "'/copy'"),
+        ("/code/shop/trees/my fix/src", "/copy/src"),
+        ("file:///code/shop/trees/my%20fix", "file:///copy"),
+        ("/code/shop-api/src /code/shop.git /code/shops /old/code/shop", None),
+    ],
+)
+def test_only_the_clones_own_path_is_replaced(text, expected):
+    relocation = Relocation([Path("/code/shop"), Path("/code/shop/trees/my fix")], Path("/copy"))
+    assert relocation.in_text(text) == (expected or text)
+
+
+@pytest.mark.parametrize(
+    ("link", "expected"),
+    [("src", "src"), ("{root}/shop/src", "{root}/in/copy/src"), ("../lib", "{root}/lib"), ("/usr/bin", "/usr/bin")],
+)
+def test_a_link_follows_the_clone_or_keeps_its_destination(tmp_path, link, expected):
+    clone = tmp_path / "shop"
+    copy = tmp_path / "in/copy"
+    clone.mkdir()
+    copy.mkdir(parents=True)
+    (clone / "link").symlink_to(link.format(root=tmp_path))
+    Relocation([clone], copy).copy(clone, "link", os.lstat(clone / "link"))
+    assert os.readlink(copy / "link") == expected.format(root=tmp_path)
+
+
+def test_a_binary_file_is_copied_as_it_is(tmp_path):
+    content = b"\0" + os.fsencode(tmp_path / "shop")
+    for name in ("shop", "copy"):
+        (tmp_path / name).mkdir()
+    (tmp_path / "shop/cart.so").write_bytes(content)
+    Relocation([tmp_path / "shop"], tmp_path / "copy").copy(
+        tmp_path / "shop", "cart.so", os.lstat(tmp_path / "shop/cart.so")
+    )
+    assert (tmp_path / "copy/cart.so").read_bytes() == content
+    assert (tmp_path / "copy/cart.so").stat().st_nlink == 1
