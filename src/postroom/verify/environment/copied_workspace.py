@@ -2,7 +2,8 @@
 
 import json
 import os
-from collections.abc import Collection
+import stat
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -10,7 +11,7 @@ from pathlib import Path
 from postroom.core.files import write_atomically
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.clone import SHARED_REFS, Clone
-from postroom.git.files import delete, move_to_trash
+from postroom.git.files import delete
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository
 from postroom.sandbox.isolation import Area
@@ -26,8 +27,14 @@ class _Record:
     """What the copy holds. An entry counts only while its stamp is intact, so an outdated record does no harm."""
 
     stamps: Inventory = field(default_factory=dict)
-    versions: dict[str, str] = field(default_factory=dict)
-    """For a tracked file, its entry in the commit. For an installed one, the stamp of its original."""
+    originals: Inventory = field(default_factory=dict)
+    """The stamps that the installed files had in the clone."""
+    entries: dict[str, str] = field(default_factory=dict)
+    """The mode and id of each tracked file, and "" for each folder that is not an installed one."""
+
+    def forget(self, paths: Iterable[str]) -> None:
+        for path in paths:
+            self.stamps.pop(path, None)
 
 
 class CopiedWorkspace:
@@ -51,13 +58,15 @@ class CopiedWorkspace:
         self._clone = Clone(source=source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._listings = Listings(source)
         self._refs = source.refs(*SHARED_REFS)
-        self._versions = {path: inventory.stamp(file.status) for path, file in installed.files.items()}
         self._record_file = folder / "copy.json"
         self._record = _Record()
         self._is_first_checkout = True
+        self._is_untouched = False
         self.relocation = Relocation({clone, installed.origin}, self._root)
         with suppress(OSError, ValueError, TypeError):
             self._record = _Record(**json.loads(self._record_file.read_text()))
+        self._record.forget(_list_differences(self._record.originals, installed.stamps))
+        self._record.originals = installed.stamps
 
     @property
     def area(self) -> Area:
@@ -74,28 +83,34 @@ class CopiedWorkspace:
     def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         if self._listings.changes_submodule(self._own_commit, commit):
             raise OSError("it has another version of a submodule than your clone")
+        if self._is_untouched and commit == self._commit:
+            return
         self._commit = commit
-        entries = self._listings.entries(commit)
-        tracked = {path: str(entry) for path, entry in entries.items() if not entry.is_submodule}
-        folders = inventory.parents([*entries, *self._installed.tops])
-        versions = self._versions | dict.fromkeys(folders, "folder") | tracked
-        stamps = self._sweep(versions)
+        self._is_untouched = False
+        record = self._record
+        listing = self._listings.entries(commit)
+        tracked = {path: str(entry) for path, entry in listing.items() if not entry.is_submodule}
+        folders = inventory.parents([*listing, *self._installed.tops])
+        entries = dict.fromkeys(folders, "") | tracked
+        record.forget(_list_differences(record.entries, entries))
+        record.entries = entries
+        self._sweep()
 
-        for path in sorted(folders - stamps.keys()):
+        written = entries.keys() - record.stamps.keys()
+        for path in sorted(written & folders):
             (self._root / path).mkdir()
-        self._check_out(commit, tracked.keys() - stamps.keys())
-        for path in self._installed.files:
-            if path not in stamps and versions[path] == self._versions[path]:
-                self._copy(path)
+        self._check_out(commit, written - folders)
         if self._is_first_checkout:  # a tool that goes by times must not take a build for newer than its sources
             for path in tracked:
                 os.utime(self._root / path, follow_symlinks=False)
-                stamps.pop(path, None)
-        for path in versions.keys() - stamps.keys():
-            with suppress(FileNotFoundError):
-                stamps[path] = inventory.stamp(os.lstat(f"{self._root}/{path}"))
-        self._record = _Record(stamps, versions)
+            written.update(tracked)
+        for path in written:
+            self._note(path)
+        if len(record.stamps) < len(entries) + len(record.originals):
+            for path in sorted(record.originals.keys() - record.stamps.keys()):
+                self._copy(path)
         self._is_first_checkout = False
+        self._is_untouched = True
 
     def save(self) -> None:
         """Let the next process use the copy."""
@@ -129,18 +144,28 @@ class CopiedWorkspace:
         """There is none."""
 
     def begin_checks(self) -> None:
-        """The checkout has taken all stamps."""
+        self._is_untouched = False
 
-    def _sweep(self, versions: dict[str, str]) -> Inventory:
-        """Remove all that is not as `versions` say, and return the stamps of the rest."""
-        record = self._record
-        stamps = {path: stamp for path, stamp in record.stamps.items() if record.versions[path] == versions.get(path)}
+    def _sweep(self) -> None:
+        """Remove all that is not as in the record, and let the record forget what is gone."""
         self._files.make_folder("")
-        swept = UntrustedFolder(self._folder / "swept")
-        for path in inventory.sweep(self._files, stamps, (), swept):
-            del stamps[path]
-        move_to_trash(swept.root)
-        return stamps
+        stamps = self._record.stamps
+        intact = {}
+        folders = [""]
+        for folder in folders:
+            for name, status in inventory.list_folder(f"{self._root}/{folder}").items():
+                path = folder + name
+                stamp = inventory.stamp(status)
+                if stamps.get(path) != stamp:
+                    self._files.delete(path)
+                    continue
+                intact[path] = stamp
+                if stat.S_ISDIR(status.st_mode):
+                    folders.append(f"{path}/")
+        self._record.stamps = intact
+
+    def _note(self, path: str) -> None:
+        self._record.stamps[path] = inventory.stamp(os.lstat(f"{self._root}/{path}"))
 
     def _check_out(self, commit: str, paths: Collection[str]) -> None:
         """Write some files of a commit, and a new git directory. It has no remote, so no test can push."""
@@ -151,10 +176,14 @@ class CopiedWorkspace:
         self._clone.files.replace_index(self._clone.index)
 
     def _copy(self, path: str) -> None:
-        origin, status = self._installed.files[path]
         try:
-            self.relocation.copy(origin, path, status)
+            self.relocation.copy(self._installed.origin_of(path), path)
+            self._note(path)
         except FileNotFoundError:  # another program has just removed it from the clone
             pass
         except PermissionError:
             self._installed.left_out.append(f"{path} (not readable)")
+
+
+def _list_differences(old: Mapping[str, str], new: Mapping[str, str]) -> set[str]:
+    return {path for path, _ in old.items() ^ new.items()}

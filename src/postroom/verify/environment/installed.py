@@ -1,18 +1,17 @@
 """List what a user's clone has besides its commit: the installed packages, the builds and the local settings."""
 
 import os
-import posixpath
 import stat
-from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import NamedTuple
 
 from postroom.git.generated import is_environment
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository
+from postroom.verify import inventory
 from postroom.verify.environment.caches import is_bytecode
+from postroom.verify.inventory import Inventory
 
 MAX_BYTES = 5_000_000_000
 """The largest folders and files are left out until the rest is within this."""
@@ -20,30 +19,60 @@ _BLOCK_BYTES = 4096
 """What a small file takes on the disk."""
 
 
-class InstalledFile(NamedTuple):
-    """A file, link or folder below the folder `origin`."""
-
-    origin: Path
-    status: os.stat_result
-
-
 @dataclass
 class Installed:
-    """The files of a clone that a copy of it needs, by their relative paths. Each folder precedes its content."""
+    """The files of a clone that a copy of it needs."""
 
     origin: Path
     """The clone, or its main clone if it is a worktree without an environment."""
-    files: dict[str, InstalledFile] = field(default_factory=dict)
-    tops: list[str] = field(default_factory=list)
-    """Those whose folder is not among them."""
+    stamps: Inventory = field(default_factory=dict)
+    tops: dict[str, Path] = field(default_factory=dict)
+    """The outermost files and folders, each with the clone that has it."""
     left_out: list[str] = field(default_factory=list)
     """Each path with its reason."""
 
-    @property
-    def environments(self) -> list[str]:
-        """The folders of Python's virtual environments, the outermost first."""
-        folders = [posixpath.dirname(path) for path in self.files if path.endswith("/pyvenv.cfg")]
-        return sorted(folders, key=lambda folder: folder.count("/"))
+    def origin_of(self, path: str) -> Path:
+        while path not in self.tops:
+            path = path.rpartition("/")[0]
+        return self.tops[path]
+
+
+class _Tree:
+    """Reads an ignored file, or a folder with its content. Of one that is over the limit, it reads only that much."""
+
+    def __init__(self, origin: Path, top: str) -> None:
+        self.stamps: Inventory = {}
+        self.left_out: list[str] = []
+        self.size = 0
+        self._origin = origin
+        self._folders: list[str] = []
+        with suppress(FileNotFoundError):  # another program has just removed it
+            self._add(top, os.lstat(origin / top))
+        while self._folders and self.size <= MAX_BYTES:
+            self._read_folder(self._folders.pop())
+
+    def _add(self, path: str, status: os.stat_result) -> None:
+        if stat.S_ISDIR(status.st_mode):
+            if path.endswith("__pycache__") and not is_bytecode(path):  # it may be that of other sources
+                return
+            self._folders.append(path)
+        elif not (stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode)):
+            self.left_out.append(f"{path} (a socket, pipe or device)")
+            return
+        self.stamps[path] = inventory.stamp(status)
+        self.size += max(status.st_size, _BLOCK_BYTES)
+
+    def _read_folder(self, folder: str) -> None:
+        try:
+            entries = inventory.list_folder(f"{self._origin}/{folder}")
+        except PermissionError:
+            self.left_out.append(f"{folder} (not readable)")
+            return
+        if entries.pop(".git", None) and _is_worktree(self._origin / folder):
+            self.left_out.append(f"{folder} (another worktree)")
+            return
+        for name, status in entries.items():
+            self._add(f"{folder}/{name}", status)
 
 
 def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Installed:
@@ -60,16 +89,17 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
             if (clone.folder / path).parent.is_dir():
                 origins.setdefault(path, clone.main_folder)
 
-    trees = {path: _read_tree(origin, path, installed.left_out) for path, origin in origins.items()}
-    sizes = {path: sum(map(_size_of, files.values())) for path, files in trees.items()}
+    trees = {path: _Tree(origin, path) for path, origin in origins.items()}
     room = MAX_BYTES
-    for path in sorted(trees, key=sizes.__getitem__):
-        room -= sizes[path]
+    for path, tree in sorted(trees.items(), key=lambda item: item[1].size):
+        room -= tree.size
         if room < 0:
             installed.left_out.append(f"{path} (over the limit of {MAX_BYTES / 1e9:g} GB)")
-        else:
-            installed.files.update(trees[path])
-            installed.tops.append(path)
+            continue
+        installed.left_out += tree.left_out
+        if tree.stamps:
+            installed.stamps |= tree.stamps
+            installed.tops[path] = origins[path]
     return installed
 
 
@@ -83,45 +113,6 @@ def _list_ignored(git: Repository) -> list[str]:
     return sorted(path for path in paths if paths.isdisjoint(map(str, Path(path).parents)))
 
 
-def _read_tree(origin: Path, top: str, left_out: list[str]) -> dict[str, InstalledFile]:
-    """Return a file, or a folder with its content. Of one that is over the limit, read only enough to show that."""
-    files = {}
-    size = 0
-    for path, status in _walk(origin, top, left_out):
-        files[path] = InstalledFile(origin, status)
-        size += _size_of(files[path])
-        if size > MAX_BYTES:
-            break
-    return files
-
-
-def _walk(origin: Path, top: str, left_out: list[str]) -> Iterator[tuple[str, os.stat_result]]:
-    pending = [top]
-    while pending:
-        path = pending.pop()
-        if path.endswith(("/.git", "__pycache__")) and not is_bytecode(path):
-            continue  # the project's bytecode may be that of other sources
-        with suppress(FileNotFoundError):  # another program has just removed it
-            status = os.lstat(f"{origin}/{path}")
-            if stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode):
-                yield path, status
-            elif not stat.S_ISDIR(status.st_mode):
-                left_out.append(f"{path} (a socket, pipe or device)")
-            elif not os.access(f"{origin}/{path}", os.R_OK | os.X_OK):
-                left_out.append(f"{path} (not readable)")
-            else:
-                names = os.listdir(f"{origin}/{path}")
-                if ".git" in names and _is_worktree(origin / path):
-                    left_out.append(f"{path} (another worktree)")
-                else:
-                    yield path, status
-                    pending += [f"{path}/{name}" for name in names]
-
-
 def _is_worktree(folder: Path) -> bool:
     link = folder / ".git"
     return link.is_file() and b"/worktrees/" in link.read_bytes() and b"/modules/" not in link.read_bytes()
-
-
-def _size_of(file: InstalledFile) -> int:
-    return max(file.status.st_size, _BLOCK_BYTES)

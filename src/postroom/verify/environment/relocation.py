@@ -34,10 +34,11 @@ class Relocation:
     def in_text(self, text: str) -> str:
         return os.fsdecode(self._in_bytes(os.fsencode(text)))
 
-    def copy(self, origin: Path, path: str, status: os.stat_result) -> None:
+    def copy(self, origin: Path, path: str) -> None:
         """Copy a file, a link or an empty folder. Nothing may have its place in the target."""
         original = f"{origin}/{path}"
         copy = f"{self._target}/{path}"
+        status = os.lstat(original)
         if stat.S_ISDIR(status.st_mode):
             os.mkdir(copy, stat.S_IMODE(status.st_mode) | stat.S_IRWXU)
         elif stat.S_ISLNK(status.st_mode):
