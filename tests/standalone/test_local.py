@@ -77,6 +77,7 @@ def test_uncommitted_work_is_checked_with_the_manifests_command_and_the_clone_st
 
 def test_a_second_call_sees_edits_and_packages_and_remembers_the_command(clone, local):
     assert local("--check", f"python -c 'import cart' && {UNITTEST}").returncode == 0
+    assert local("--check", "pytset").returncode == 3
     (clone / "src/cart.py").write_text(f"import tax\n{FIXED}")
     assert local().returncode == 1
     (clone / ".venv" / PACKAGES / "tax.py").touch()
@@ -109,6 +110,11 @@ def test_an_environment_outside_the_clone_runs_the_copy_and_is_not_written(tmp_p
 
     result = local("--check", f"echo $PWD/src > {environment}/{PACKAGES}/cart.pth", folder=clone, **active)
     assert "a check has installed the copy into your environment" in result.stderr
+
+
+def test_a_file_that_no_test_loads_gets_a_warning(clone, local):
+    (clone / "src/tax.py").write_text("def rate():\n    return 7\n")
+    assert "Not run: src/tax.py:1-2 (function rate)" in local("--check", UNITTEST).stdout
 
 
 def test_a_worktree_gets_the_environment_of_its_clone(clone, local):

@@ -37,9 +37,10 @@ from postroom.verify.results import Results
 
 _RUNTIMES = {".py": "python3", ".js": "node", ".ts": "node", ".tsx": "node", ".go": "go", ".rs": "cargo"}
 _FOR_OTHER_CODE = (
-    "install the project as editable (pip install -e .), put its build into the command "
-    "(--check 'npm run build && npm test'), or run the tests outside of a container"
+    "add a test that loads the changed code. If there is one, install the project as editable (pip install -e .), "
+    "put its build into --check, or run the tests outside of a container"
 )
+_LAST_COMMAND = "command"
 
 
 @dataclass(kw_only=True)
@@ -80,16 +81,19 @@ class LocalCheck:
             )
             try:
                 self._announce(revisions, verifier, installed, changed)
-                return self._check(verifier, ChangeToCheck(revisions.head, revisions.base), installed, transcript)
+                report = self._check(verifier, ChangeToCheck(revisions.head, revisions.base), installed, transcript)
             finally:
                 self._warn_of_redirected_installs(verifier.shell, installed)
                 workspace.save()
+            if self.options.check and not report.obstacle:  # a mistyped command must not replace one that works
+                (folder / _LAST_COMMAND).write_text(self.options.check, errors="surrogateescape")
+            return report
 
     def _choose_recipe(self, source: Repository, revisions: Revisions, folder: Path, changed: set[str]) -> Recipe:
         given = self.options.check
         flags = {"check": given} if given else {}
         written = resolve_recipe(Project.read(source, revisions.base.commit), self.configuration.commands, flags=flags)
-        return choose_recipe(written, given=given, memory=folder / "command", root=self.clone.folder, changed=changed)
+        return choose_recipe(written, memory=folder / _LAST_COMMAND, root=self.clone.folder, changed=changed)
 
     def _open_shell(
         self, folder: Path, workspace: CopiedWorkspace, installed: Installed, transcript: Transcript

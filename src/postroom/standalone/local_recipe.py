@@ -1,6 +1,7 @@
 """Choose the commands of `postroom verify --local`. CI is not read."""
 
 import posixpath
+import re
 from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import replace
@@ -11,15 +12,13 @@ from postroom.standalone.model import CannotCheck
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
 
-_LAUNCHERS = (".venv/bin/python ", "uv run python ")
+_LAUNCHER = re.compile(r"(\.venv/bin/|uv run )python ")
 _TASK_RUNNERS = ("make ", "just ", ".venv/bin/tox ")
 """These often install before they test."""
 
 
-def choose_recipe(written: Recipe, *, given: str | None, memory: Path, root: Path, changed: Collection[str]) -> Recipe:
-    """Take the `given` command, the written checks, the command in the file `memory`, or that of a manifest."""
-    if given:
-        memory.write_text(given, errors="surrogateescape")
+def choose_recipe(written: Recipe, *, memory: Path, root: Path, changed: Collection[str]) -> Recipe:
+    """Take the `written` checks, else the command in the file `memory`, else that of a manifest."""
     # A check with services would prepare, and perhaps reset, the user's own database.
     if written.checks and not written.needs.services:
         return replace(written, entries=[replace(entry, setup="", tools={}) for entry in written.entries], from_ci={})
@@ -51,9 +50,7 @@ def _find_plain_command(root: Path, directory: str) -> str:
     if directory and not candidates.is_project(folder, root=root):
         return ""
     for commands in candidates.find(folder, root=root):
-        command = commands.check.replace("uv run pytest", "python3 -m pytest")
-        if not command.startswith(_TASK_RUNNERS):
-            for launcher in _LAUNCHERS:
-                command = command.replace(launcher, "python3 ")
-            return command
+        if not commands.check.startswith(_TASK_RUNNERS):
+            command = commands.check.replace("uv run pytest", "python3 -m pytest")
+            return _LAUNCHER.sub("python3 ", command)
     return ""

@@ -71,12 +71,14 @@ class LineSurvey:
         recipe: Recipe,
         head: Verification,
         has_passed: bool,
+        may_have_old_build: bool,
         history: Sequence[FinishedRun],
         test_texts: Mapping[str, str],
         changed_tests: Sequence[str],
     ) -> None:
         self._recipe = recipe
         self._head = head
+        self._may_have_old_build = may_have_old_build
         self._history = history
         self._test_texts = test_texts
         self._changed_tests = changed_tests
@@ -119,12 +121,11 @@ class LineSurvey:
             if self._remaining(check):
                 yield from self._measure_suite(check)
 
-        may_have_old_build = not self._head.is_clean  # a planted crash would not get into that
         for source in _unsettled(self._sources):
             can_confirm = source.language in self._languages and source.crashes
             if not (source.hits or can_confirm):
                 source.reason = "it is not in the coverage report"
-            elif not source.is_loaded and (is_auxiliary(source.path) or may_have_old_build):
+            elif not source.is_loaded and (is_auxiliary(source.path) or self._may_have_old_build):
                 source.reason = "no test was seen to load it"
         confirmation = Confirmation(self._recipe, self._head, self._whole, self._test_texts)
         yield from confirmation.list_runs(_unsettled(self._sources), self._history)

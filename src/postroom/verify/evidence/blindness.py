@@ -60,7 +60,7 @@ def find(seen: Observations) -> str:
     if any(result.has_passed and count_failures(result) for result in seen.head.results.values()):
         return "the check exits with 0 although tests fail"
     if suspects := _list_possible_copies(seen):
-        return f"the check passes although {some_of(suspects)} is broken, so the tests run another copy of the code"
+        return f"the check passes although {some_of(suspects)} is broken, and the tests may run another copy of it"
     has_nothing_to_miss = any(tally.tests for tally in facts.tallies.values()) and not list_changed_sources(facts)
     if has_nothing_to_miss or _list_run_files(seen) or _needs_change(seen):
         return ""

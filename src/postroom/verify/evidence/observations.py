@@ -77,6 +77,8 @@ class Observations:
             recipe=self.facts.recipe,
             head=self.head,
             has_passed=not self.failed,
+            # A planted crash would not get into one. In a copy of the user's clone, `blindness.py` looks for it.
+            may_have_old_build=not (self.head.is_clean or self.facts.doubt == "installed"),
             history=self.history,
             test_texts=changes.texts,
             changed_tests=changes.tests_not("D"),
