@@ -68,6 +68,9 @@ bench-init: .venv/ready ## Measure `postroom init` with a right first guess (4 m
 bench-verify: .venv/ready ## Measure `postroom verify` on large diffs, and on an unchanged tree (2 minutes)
 	@$(MEASURE) bench/verify_speed.py $(ARGS)
 
+bench-local: .venv/ready ## Measure `postroom verify --local` against typing the tests (4 minutes)
+	@$(MEASURE) bench/local_speed.py $(ARGS)
+
 bench-findings: .venv/ready ## Count and time the runs that confirm five findings of a review (1 minute)
 	@$(MEASURE) bench/finding_speed.py $(ARGS)
 
