@@ -179,7 +179,7 @@ async def test_beside_a_red_base_the_work_becomes_a_draft(project, hosted):
     [pull] = hosted.pulls()
     async with hosted.connect() as forge:
         assert (await forge.pull_request(pull.ref.number)).draft
-    assert "❌ `ls $PWD/missing` fails; `main` fails too, perhaps for another reason" in pull.body
+    assert "❌ `ls $PWD/missing` fails; it fails on `main` too, with the same output" in pull.body
     assert "'missing'" in pull.body
     assert "the check fails" in project.status()
 
