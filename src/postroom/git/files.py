@@ -4,14 +4,15 @@ import fcntl
 import os
 import threading
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from itertools import chain
 from pathlib import Path
 
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.repository import TIMEOUT_S, GitError
 
+MAX_TURN_WAIT_S = 4 * 3600
 _deletions: dict[Path, threading.Thread] = {}
 
 
@@ -36,6 +37,18 @@ def locked(path: Path, *, timeout_s: float = TIMEOUT_S, shared: bool = False) ->
         yield
     finally:
         os.close(descriptor)
+
+
+@contextmanager
+def take_turn(path: Path, *, on_wait: Callable[[], None]) -> Iterator[None]:
+    """Hold a lock that another process may keep for as long as its tests take."""
+    with ExitStack() as stack:
+        try:
+            stack.enter_context(locked(path, timeout_s=0))
+        except Busy:
+            on_wait()
+            stack.enter_context(locked(path, timeout_s=MAX_TURN_WAIT_S))
+        yield
 
 
 def delete(path: Path) -> None:

@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -11,7 +11,7 @@ from postroom.detect.journal import recipes_folder
 from postroom.detect.model import TrialOutcome
 from postroom.detect.omissions import with_omissions
 from postroom.errors import Invalid
-from postroom.git.files import Busy, locked, size
+from postroom.git.files import size, take_turn
 from postroom.git.limits import some_of
 from postroom.git.repository import Repository
 from postroom.onboarding import registries
@@ -33,7 +33,6 @@ from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.recipes.recipe_sources import resolve_recipe
 from postroom.verify.reporting.report import ChangeReport
 
-MAX_WAIT_S = 4 * 3600
 _FOR_BLIND_CHECK = (
     "add a test that calls the changed code, or give --check a command that runs the tests on this checkout's code, "
     "and exits with their result"
@@ -231,12 +230,7 @@ class BranchCheck:
         folder = recipes_folder(self._config)
         data.mkdir(0o700, parents=True, exist_ok=True)
         folder.mkdir(parents=True, exist_ok=True)
-        with ExitStack() as stack:
-            try:
-                stack.enter_context(locked(folder, timeout_s=0))
-            except Busy:
-                self.dialog.say("Waiting for another `postroom verify` in this clone.")
-                stack.enter_context(locked(folder, timeout_s=MAX_WAIT_S))
+        with take_turn(folder, on_wait=lambda: self.dialog.say("Waiting for another `postroom verify` in this clone.")):
             is_first_call = not self._transcript.file.exists()
             if is_first_call and self.options.ref is None and self.options.setup != "":
                 self.dialog.say("This installs the project anew. To use what this clone has, add --local.")

@@ -5,16 +5,15 @@ import stat
 import tempfile
 import time
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from postroom.git import places
-from postroom.git.files import Busy, delete, locked
+from postroom.git.files import delete, locked, take_turn
 from postroom.standalone.model import CannotCheck
 from postroom.verify.results import digest
 
 KEEP_S = 7 * 86_400
-MAX_WAIT_S = 4 * 3600
 
 
 @contextmanager
@@ -23,12 +22,7 @@ def lock_local_folder(data: Path, clone: Path, *, on_wait: Callable[[], None]) -
     root = _choose_root(data, clone)
     folder = root / digest(str(clone))[:8]
     folder.mkdir(0o700, exist_ok=True)
-    with ExitStack() as stack:
-        try:
-            stack.enter_context(locked(folder, timeout_s=0))
-        except Busy:
-            on_wait()
-            stack.enter_context(locked(folder, timeout_s=MAX_WAIT_S))
+    with take_turn(folder, on_wait=on_wait):
         folder.touch()
         yield folder
     _empty_unused(root)
