@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable
 
+from postroom.core.text import plain
 from postroom.sandbox.model import CommandResult, Log, LoginAdvice
 
 
@@ -25,7 +26,8 @@ class Progress(Log):
 
     def write(self, text: str) -> None:
         self.transcript.write(text)
-        self.report("output", text.rstrip().rpartition("\n")[2][-300:])
+        last_line = text.rstrip().rpartition("\n")[2]
+        self.report("output", plain(last_line)[-300:])
 
     def advise(self, advice: LoginAdvice) -> None:
         self.transcript.advise(advice)
