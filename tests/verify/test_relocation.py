@@ -34,7 +34,7 @@ def test_a_link_follows_the_clone_or_keeps_its_destination(tmp_path, link, expec
     clone.mkdir()
     copy.mkdir(parents=True)
     (clone / "link").symlink_to(link.format(root=tmp_path))
-    Relocation([clone], copy).copy(clone, "link")
+    Relocation([clone], copy).copy(clone, "link", (clone / "link").lstat())
     assert os.readlink(copy / "link") == expected.format(root=tmp_path)
 
 
@@ -43,6 +43,7 @@ def test_a_binary_file_is_copied_as_it_is(tmp_path):
     for name in ("shop", "copy"):
         (tmp_path / name).mkdir()
     (tmp_path / "shop/cart.so").write_bytes(content)
-    Relocation([tmp_path / "shop"], tmp_path / "copy").copy(tmp_path / "shop", "cart.so")
+    status = (tmp_path / "shop/cart.so").stat()
+    Relocation([tmp_path / "shop"], tmp_path / "copy").copy(tmp_path / "shop", "cart.so", status)
     assert (tmp_path / "copy/cart.so").read_bytes() == content
     assert (tmp_path / "copy/cart.so").stat().st_nlink == 1

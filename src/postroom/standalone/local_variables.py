@@ -28,7 +28,7 @@ def variables_for_copy(installed: Installed, workspace: CopiedWorkspace) -> dict
     variables = {name: relocation.in_text(value) for name, value in os.environ.items() if name not in _OF_GIT_HOOK}
     variables |= _NO_SYNCING
     root = workspace.area.root
-    at_top = sorted(path for path in installed.tops if "/" not in path and f"{path}/pyvenv.cfg" in installed.stamps)
+    at_top = sorted(path for path in installed.versions.get("", ()) if "pyvenv.cfg" in installed.versions.get(path, ()))
     if "VIRTUAL_ENV" not in variables:
         environment = str(root / at_top[0]) if at_top else _ask_for_environment(installed.origin)
         if environment:

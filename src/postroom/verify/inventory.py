@@ -61,18 +61,6 @@ def sweep(root: UntrustedFolder, inventory: Inventory, caches: Collection[str], 
     return inventory.keys() - kept
 
 
-def list_folder(path: str) -> dict[str, os.stat_result]:
-    """Return the status of a trusted folder's entries. That is much quicker than through an `UntrustedFolder`."""
-    statuses = {}
-    with suppress(FileNotFoundError), os.scandir(path) as entries:
-        for entry in entries:
-            try:  # noqa: SIM105
-                statuses[entry.name] = entry.stat(follow_symlinks=False)
-            except FileNotFoundError:  # another program has just removed it
-                pass
-    return statuses
-
-
 def stamp_of(root: UntrustedFolder, path: str) -> str:
     """Return a path's stamp, or "" if it is missing."""
     status = root.stat(path)

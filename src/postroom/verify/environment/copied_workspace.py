@@ -1,40 +1,26 @@
 """A copy of a user's clone with all that is installed there. No setup runs in it."""
 
-import json
 import os
-import stat
-from collections.abc import Collection, Iterable, Mapping
+import posixpath
+from collections.abc import Collection, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass, field
 from pathlib import Path
 
-from postroom.core.files import write_atomically
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.clone import SHARED_REFS, Clone
 from postroom.git.files import delete
-from postroom.git.listings import Listings
+from postroom.git.listings import Listings, TreeEntry
 from postroom.git.repository import Repository
 from postroom.sandbox.isolation import Area
-from postroom.verify import inventory
 from postroom.verify.environment.installed import Installed
+from postroom.verify.environment.mirror import Mirror, Versions, add_path, stamp, version_of
 from postroom.verify.environment.relocation import Relocation
-from postroom.verify.inventory import Inventory
 from postroom.verify.recipes.recipe import Recipe
 
-
-@dataclass
-class _Record:
-    """What the copy holds. An entry counts only while its stamp is intact, so an outdated record does no harm."""
-
-    stamps: Inventory = field(default_factory=dict)
-    originals: Inventory = field(default_factory=dict)
-    """The stamps that the installed files had in the clone."""
-    entries: dict[str, str] = field(default_factory=dict)
-    """The mode and id of each tracked file, and "" for each folder that is not an installed one."""
-
-    def forget(self, paths: Iterable[str]) -> None:
-        for path in paths:
-            self.stamps.pop(path, None)
+_FILES_IN_BATCH = 200
+_COPYING_THREADS = 2
+"""Half of the time is spent in Python, so more would not help."""
 
 
 class CopiedWorkspace:
@@ -58,15 +44,13 @@ class CopiedWorkspace:
         self._clone = Clone(source=source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
         self._listings = Listings(source)
         self._refs = source.refs(*SHARED_REFS)
-        self._record_file = folder / "copy.json"
-        self._record = _Record()
+        self._mirror = Mirror(self._root, folder / "mirror.json")
+        self._users_clone = clone
         self._is_first_checkout = True
         self._is_untouched = False
         self.relocation = Relocation({clone, installed.origin}, self._root)
-        with suppress(OSError, ValueError, TypeError):
-            self._record = _Record(**json.loads(self._record_file.read_text()))
-        self._record.forget(_list_differences(self._record.originals, installed.stamps))
-        self._record.originals = installed.stamps
+        self.changed_meanwhile: set[str] = set()
+        """The installed files that later runs lack, since a run has written them and the original has changed too."""
 
     @property
     def area(self) -> Area:
@@ -87,39 +71,33 @@ class CopiedWorkspace:
             return
         self._commit = commit
         self._is_untouched = False
-        record = self._record
-        listing = self._listings.entries(commit)
-        tracked = {path: str(entry) for path, entry in listing.items() if not entry.is_submodule}
-        folders = inventory.parents([*listing, *self._installed.tops])
-        entries = dict.fromkeys(folders, "") | tracked
-        record.forget(_list_differences(record.entries, entries))
-        record.entries = entries
-        self._sweep()
-
-        written = entries.keys() - record.stamps.keys()
-        for path in sorted(written & folders):
-            (self._root / path).mkdir()
-        self._check_out(commit, written - folders)
-        if self._is_first_checkout:  # a tool that goes by times must not take a build for newer than its sources
-            for path in tracked:
-                os.utime(self._root / path, follow_symlinks=False)
-            written.update(tracked)
+        tracked = self._list_tracked(commit)
+        wanted = self._list_wanted(tracked)
+        missing = self._mirror.prune(wanted)
+        written = [path for path in missing if path in tracked]
+        self._check_out(commit, written)
         for path in written:
-            self._note(path)
-        if len(record.stamps) < len(entries) + len(record.originals):
-            for path in sorted(record.originals.keys() - record.stamps.keys()):
-                self._copy(path)
+            self._relocate_link(path)
+        if self._is_first_checkout:
+            self._link_neighbours()
+            written = list(tracked)
+            for path in written:  # no tool or hook must take an old build for newer than its sources
+                os.utime(f"{self._root}/{path}", follow_symlinks=False)
+        for path in written:
+            self._mirror.note(path, version_of(wanted, path))
+        self._copy_all([path for path in missing if path not in tracked])
+        self._mirror.seal()
         self._is_first_checkout = False
         self._is_untouched = True
 
     def save(self) -> None:
         """Let the next process use the copy."""
-        write_atomically(self._record_file, json.dumps(vars(self._record)))
+        self._mirror.save()
 
     def end_checks(self, *, keep_edits: bool) -> list[str]:
-        paths = self.tracked
-        stamps = {path: inventory.stamp(status) for path, status in self._files.stat_all(paths).items()}
-        return sorted(path for path in paths if stamps.get(path) != self._record.stamps.get(path))
+        statuses = self._files.stat_all(self.tracked)
+        intact = {path for path, status in statuses.items() if self._mirror.is_intact(path, status)}
+        return sorted(set(self.tracked) - intact)
 
     def renew(self) -> bool:
         """The user's files are the only source, so another try would end in the same way."""
@@ -146,26 +124,25 @@ class CopiedWorkspace:
     def begin_checks(self) -> None:
         self._is_untouched = False
 
-    def _sweep(self) -> None:
-        """Remove all that is not as in the record, and let the record forget what is gone."""
-        self._files.make_folder("")
-        stamps = self._record.stamps
-        intact = {}
-        folders = [""]
-        for folder in folders:
-            for name, status in inventory.list_folder(f"{self._root}/{folder}").items():
-                path = folder + name
-                stamp = inventory.stamp(status)
-                if stamps.get(path) != stamp:
-                    self._files.delete(path)
-                    continue
-                intact[path] = stamp
-                if stat.S_ISDIR(status.st_mode):
-                    folders.append(f"{path}/")
-        self._record.stamps = intact
+    def _list_tracked(self, commit: str) -> dict[str, TreeEntry]:
+        """Leave out what is copied instead: submodules, and a worktree's links to its main clone's environment."""
+        tracked = {}
+        for path, entry in self._listings.entries(commit).items():
+            if entry.is_file or not (entry.is_submodule or path in self._installed.tops):
+                tracked[path] = entry
+        return tracked
 
-    def _note(self, path: str) -> None:
-        self._record.stamps[path] = inventory.stamp(os.lstat(f"{self._root}/{path}"))
+    def _list_wanted(self, tracked: Mapping[str, TreeEntry]) -> Versions:
+        """Join the tracked and the installed files. Where the base has a file in their place, that one counts."""
+        wanted: Versions = {"": {}}
+        for path, entry in tracked.items():
+            add_path(wanted, path, int(entry.mode + entry.id, 16))
+        for folder, versions in sorted(self._installed.versions.items()):
+            if folder in wanted:
+                wanted[folder] = versions | wanted[folder]
+            elif folder not in tracked and posixpath.dirname(folder) in wanted:
+                wanted[folder] = versions
+        return wanted
 
     def _check_out(self, commit: str, paths: Collection[str]) -> None:
         """Write some files of a commit, and a new git directory. It has no remote, so no test can push."""
@@ -175,15 +152,43 @@ class CopiedWorkspace:
         self._clone.indexed("checkout-index", "--index", "-z", "--stdin", stdin="\0".join(paths))
         self._clone.files.replace_index(self._clone.index)
 
+    def _relocate_link(self, path: str) -> None:
+        file = self._root / path
+        if file.is_symlink():
+            link = self.relocation.in_link(self._users_clone, path, os.readlink(file))
+            file.unlink()
+            file.symlink_to(link)
+
+    def _link_neighbours(self) -> None:
+        """Let a path such as `../library` lead where it does from the clone."""
+        for entry in self._root.parent.iterdir():
+            if entry != self._root:
+                delete(entry)
+        with suppress(PermissionError):
+            for neighbour in self._users_clone.parent.glob("[!.]*"):
+                if neighbour.name != self._root.name and os.path.isdir(neighbour):
+                    self._root.with_name(neighbour.name).symlink_to(neighbour)
+
+    def _copy_all(self, paths: Sequence[str]) -> None:
+        batches = [paths[start : start + _FILES_IN_BATCH] for start in range(0, len(paths), _FILES_IN_BATCH)]
+        with ThreadPoolExecutor(_COPYING_THREADS) as pool:
+            list(pool.map(self._copy_batch, batches))
+
+    def _copy_batch(self, paths: Sequence[str]) -> None:
+        for path in paths:
+            try:
+                self._copy(path)
+            except FileNotFoundError:
+                self.changed_meanwhile.add(path)
+            except PermissionError:
+                self._installed.left_out.append(f"{path} (not readable)")
+
     def _copy(self, path: str) -> None:
-        try:
-            self.relocation.copy(self._installed.origin_of(path), path)
-            self._note(path)
-        except FileNotFoundError:  # another program has just removed it from the clone
-            pass
-        except PermissionError:
-            self._installed.left_out.append(f"{path} (not readable)")
-
-
-def _list_differences(old: Mapping[str, str], new: Mapping[str, str]) -> set[str]:
-    return {path for path, _ in old.items() ^ new.items()}
+        origin = self._installed.origin_of(path)
+        status = os.lstat(f"{origin}/{path}")
+        version = version_of(self._installed.versions, path)
+        if stamp(status) != version and not self._is_first_checkout:
+            self.changed_meanwhile.add(path)
+            return
+        self.relocation.copy(origin, path, status)
+        self._mirror.note(path, version)

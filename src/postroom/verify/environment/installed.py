@@ -1,6 +1,7 @@
 """List what a user's clone has besides its commit: the installed packages, the builds and the local settings."""
 
 import os
+import posixpath
 import stat
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -9,14 +10,13 @@ from pathlib import Path
 from postroom.git.generated import is_environment
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository
-from postroom.verify import inventory
 from postroom.verify.environment.caches import is_bytecode
-from postroom.verify.inventory import Inventory
+from postroom.verify.environment.mirror import FOLDER, Versions, add_path, list_folder, stamp
 
 MAX_BYTES = 5_000_000_000
 """The largest folders and files are left out until the rest is within this."""
-_BLOCK_BYTES = 4096
-"""What a small file takes on the disk."""
+_BYTES_PER_FILE = 2048
+"""What a file takes on the disk besides its content, on average."""
 
 
 @dataclass
@@ -25,7 +25,8 @@ class Installed:
 
     origin: Path
     """The clone, or its main clone if it is a worktree without an environment."""
-    stamps: Inventory = field(default_factory=dict)
+    versions: Versions = field(default_factory=dict)
+    """The stamps that the files had when they were listed."""
     tops: dict[str, Path] = field(default_factory=dict)
     """The outermost files and folders, each with the clone that has it."""
     left_out: list[str] = field(default_factory=list)
@@ -41,38 +42,47 @@ class _Tree:
     """Reads an ignored file, or a folder with its content. Of one that is over the limit, it reads only that much."""
 
     def __init__(self, origin: Path, top: str) -> None:
-        self.stamps: Inventory = {}
+        self.versions: Versions = {}
         self.left_out: list[str] = []
         self.size = 0
         self._origin = origin
         self._folders: list[str] = []
+        self.top_version = None
+        parent, _, name = top.rpartition("/")
         with suppress(FileNotFoundError):  # another program has just removed it
-            self._add(top, os.lstat(origin / top))
+            self.top_version = self._choose(parent, {name: os.lstat(origin / top)}).get(name)
         while self._folders and self.size <= MAX_BYTES:
-            self._read_folder(self._folders.pop())
+            folder = self._folders.pop()
+            self.versions[folder] = self._choose(folder, self._read_folder(folder))
 
-    def _add(self, path: str, status: os.stat_result) -> None:
-        if stat.S_ISDIR(status.st_mode):
-            if path.endswith("__pycache__") and not is_bytecode(path):  # it may be that of other sources
-                return
-            self._folders.append(path)
-        elif not (stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode)):
-            self.left_out.append(f"{path} (a socket, pipe or device)")
-            return
-        self.stamps[path] = inventory.stamp(status)
-        self.size += max(status.st_size, _BLOCK_BYTES)
+    def _choose(self, folder: str, entries: dict[str, os.stat_result]) -> dict[str, int]:
+        """Return the versions of those entries that are to be copied."""
+        versions = {}
+        for name, status in entries.items():
+            if stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode):
+                versions[name] = stamp(status)
+                self.size += status.st_size + _BYTES_PER_FILE
+                continue
+            path = posixpath.join(folder, name)
+            if not stat.S_ISDIR(status.st_mode):
+                self.left_out.append(f"{path} (a socket, pipe or device)")
+            elif name != "__pycache__" or is_bytecode(path):  # the project's own may be that of other sources
+                versions[name] = FOLDER
+                self._folders.append(path)
+        return versions
 
-    def _read_folder(self, folder: str) -> None:
+    def _read_folder(self, folder: str) -> dict[str, os.stat_result]:
         try:
-            entries = inventory.list_folder(f"{self._origin}/{folder}")
+            entries = list_folder(f"{self._origin}/{folder}")
+        except FileNotFoundError:
+            return {}
         except PermissionError:
             self.left_out.append(f"{folder} (not readable)")
-            return
+            return {}
         if entries.pop(".git", None) and _is_worktree(self._origin / folder):
             self.left_out.append(f"{folder} (another worktree)")
-            return
-        for name, status in entries.items():
-            self._add(f"{folder}/{name}", status)
+            return {}
+        return entries
 
 
 def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Installed:
@@ -86,7 +96,9 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
     if is_worktree and not any(is_environment(clone.folder / path) for path in own):
         installed.origin = clone.main_folder
         for path in _list_ignored(Repository(clone.main_folder)):
-            if (clone.folder / path).parent.is_dir():
+            if os.path.realpath(clone.folder / path) == str(clone.main_folder / path):  # the user has linked it
+                origins[path] = clone.main_folder
+            elif (clone.folder / path).parent.is_dir():
                 origins.setdefault(path, clone.main_folder)
 
     trees = {path: _Tree(origin, path) for path, origin in origins.items()}
@@ -97,8 +109,9 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
             installed.left_out.append(f"{path} (over the limit of {MAX_BYTES / 1e9:g} GB)")
             continue
         installed.left_out += tree.left_out
-        if tree.stamps:
-            installed.stamps |= tree.stamps
+        if tree.top_version is not None:
+            add_path(installed.versions, path, tree.top_version)
+            installed.versions |= tree.versions
             installed.tops[path] = origins[path]
     return installed
 

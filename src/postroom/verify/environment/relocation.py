@@ -34,24 +34,21 @@ class Relocation:
     def in_text(self, text: str) -> str:
         return os.fsdecode(self._in_bytes(os.fsencode(text)))
 
-    def copy(self, origin: Path, path: str) -> None:
-        """Copy a file, a link or an empty folder. Nothing may have its place in the target."""
+    def copy(self, origin: Path, path: str, status: os.stat_result) -> None:
+        """Copy a file or a link that has this status. Nothing may have its place in the target."""
         original = f"{origin}/{path}"
         copy = f"{self._target}/{path}"
-        status = os.lstat(original)
-        if stat.S_ISDIR(status.st_mode):
-            os.mkdir(copy, stat.S_IMODE(status.st_mode) | stat.S_IRWXU)
-        elif stat.S_ISLNK(status.st_mode):
-            os.symlink(self._follow(origin, path), copy)
-        else:
-            with open(original, "rb") as source, open(copy, "xb") as file:
-                self._write(source, file, status.st_size)
-            os.chmod(copy, stat.S_IMODE(status.st_mode))
-            os.utime(copy, ns=(status.st_atime_ns, status.st_mtime_ns))
+        if stat.S_ISLNK(status.st_mode):
+            os.symlink(self.in_link(origin, path, os.readlink(original)), copy)
+            return
+        with open(original, "rb", buffering=0) as source, open(copy, "xb") as file:
+            self._write(source, file, status.st_size)
+            file.flush()
+            os.chmod(file.fileno(), stat.S_IMODE(status.st_mode))
+            os.utime(file.fileno(), ns=(status.st_atime_ns, status.st_mtime_ns))
 
-    def _follow(self, origin: Path, path: str) -> str:
+    def in_link(self, origin: Path, path: str, link: str) -> str:
         """Return where the copy of a link leads. A relative link out of the clone keeps its destination."""
-        link = os.readlink(origin / path)
         destination = Path(os.path.normpath((origin / path).parent / link))
         if os.path.isabs(link) or not destination.is_relative_to(origin):
             return self.in_text(str(destination))
