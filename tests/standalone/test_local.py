@@ -12,6 +12,7 @@ from cli.in_process import invoke
 from postroom.verify.environment import installed
 from requirements import require
 from runners.repositories import sh
+from verify.watching import node_projects
 
 PACKAGES = f"lib/python3.{sys.version_info.minor}/site-packages"
 TEST = "import unittest\nfrom cart import total\nclass Cart(unittest.TestCase):\n    def test_old(self): total([1])\n"
@@ -47,6 +48,15 @@ def clone(tmp_path):
 
 
 @pytest.fixture
+def web(tmp_path):
+    web = tmp_path / "web"
+    sh(tmp_path, "git init -qb main web; cd web; commit .gitignore dist; commit package.json {}")
+    sh(web, "commit rate.js 'module.exports = () => 5'")
+    node_projects.install(web)
+    return web
+
+
+@pytest.fixture
 def local(clone, variables):
     def run(*words, folder=clone, **more):
         others = {name: value for name, value in variables.items() if name != "VIRTUAL_ENV"}
@@ -69,7 +79,8 @@ def test_uncommitted_work_is_checked_with_the_manifests_command_and_the_clone_st
     assert result.returncode == 0, result.stderr
     assert "python3 -m unittest" in result.stderr
     assert "shop/.venv/bin/python3" in result.stderr
-    assert result.stdout.splitlines()[0].endswith(", with your installed environment")
+    head = sh(clone, "git rev-parse HEAD")[:7]
+    assert f"at {head} plus uncommitted work, with your installed environment" in result.stdout
     assert PROOF in result.stdout
     assert "Tests cover 1 of 1 changed line" in result.stdout
     assert digest_of(clone) == before
@@ -117,8 +128,9 @@ def test_a_file_that_no_test_loads_gets_a_warning(clone, local):
     assert "Not run: src/tax.py:1-2 (function rate)" in local("--check", UNITTEST).stdout
 
 
-def test_a_worktree_gets_the_environment_of_its_clone(clone, local):
-    sh(clone, "git stash; git worktree add -b fix data/fix; cd data/fix; git stash pop")
+@pytest.mark.parametrize("preparation", ["true", "ln -s ../../.venv", "ln -s ../../.venv; git add -f .venv"])
+def test_a_worktree_gets_the_environment_of_its_clone(clone, local, preparation):
+    sh(clone, f"git stash; git worktree add -b fix data/fix; cd data/fix; git stash pop; {preparation}")
     assert PROOF in local("--check", UNITTEST, folder=clone / "data/fix").stdout
 
 
@@ -132,15 +144,77 @@ def test_a_package_that_is_installed_as_a_copy_gets_no_verdict(clone, local, is_
     assert "pip install -e ." in result.stderr
 
 
-def test_a_stale_build_gets_no_verdict_until_the_command_builds(tmp_path, local):
-    require("node")
+def test_a_stale_build_gets_no_verdict_until_the_command_builds(web, local):
     test = "require('node:test')('{}', () => require('assert').equal(require('./dist/rate.js')(), {}))\n"
-    sh(tmp_path, "git init -qb main web; cd web; commit .gitignore dist; commit rate.js 'module.exports = () => 5'")
-    web = tmp_path / "web"
     (web / "rate.test.js").write_text(test.format("is seven", 7))
     sh(web, "sed -i s/5/7/ rate.js; mkdir dist; cp rate.js dist")
     assert local("--check", "node --test", folder=web).returncode == 3
     assert "is seven fails without the fix" in local("--check", "cp rate.js dist && node --test", folder=web).stdout
+
+
+def test_a_proof_in_one_package_does_not_excuse_the_installed_copy_of_another(clone, local):
+    sh(clone, f"mkdir rates; echo 'RATE = 7' > rates/tax.py; cp rates/tax.py .venv/{PACKAGES}")
+    (clone / "test_tax.py").write_text("import tax\n")
+    result = local("--check", UNITTEST)
+    assert result.returncode == 3
+    assert "rates/tax.py" in result.stderr
+    assert PROOF in local("--check", f"cp rates/*.py .venv/{PACKAGES}; {UNITTEST}").stdout
+
+
+def test_a_module_with_the_name_of_an_installed_one_is_no_copy(clone, local):
+    sh(clone, f"mkdir src/own; cd src/own; touch __init__.py; echo 'A = 7' | tee tax.py ../../.venv/{PACKAGES}/tax.py")
+    (clone / "test_tax.py").write_text("import tax, own.tax\n")
+    result = local("--check", UNITTEST)
+    assert PROOF in result.stdout
+    assert "copy" not in result.stdout
+
+
+def test_a_failure_in_an_old_copy_gets_a_remedy(clone, local):
+    sh(clone, f"rm .venv/{PACKAGES}/cart.pth; git show HEAD:src/cart.py > .venv/{PACKAGES}/cart.py")
+    assert "an installed copy of src/cart.py; to rule that out" in local("--check", UNITTEST).stdout
+
+
+def test_a_changed_extension_gets_no_verdict_until_the_command_compiles_it(clone, local):
+    require("gcc")
+    build = "cc -shared -o dist/tax.so src/tax.c"
+    sh(clone, f"mkdir dist; echo 'int rate() {{ return 7; }}' > src/tax.c; {build}; sed -i s/7/8/ src/tax.c")
+    (clone / "test_tax.py").write_text("import ctypes\nassert ctypes.CDLL('dist/tax.so').rate()\n")
+    result = local("--check", UNITTEST)
+    assert result.returncode == 3
+    assert "src/tax.c" in result.stderr
+    assert local("--check", f"{build} && {UNITTEST}").returncode == 0
+
+
+def test_a_test_of_the_source_does_not_excuse_another_of_its_old_build(web, local):
+    test = "require('node:test')('is seven', () => require('assert').equal(require('{}')(), 7))\n"
+    build = "node_modules/.bin/esbuild rate.js --sourcemap --outdir=dist"
+    (web / "source.test.js").write_text(test.format("./rate.js"))
+    (web / "build.test.js").write_text(test.format("./dist/rate.js"))
+    sh(web, f"sed -i s/5/7/ rate.js; {build}; cp rate.js dist/built-from")
+    assert local("--check", "node --test", folder=web).returncode == 3
+    assert local("--check", f"cmp rate.js dist/built-from || {build}; node --test", folder=web).returncode == 0
+
+
+@pytest.mark.parametrize(("loaded", "exit_code"), [("./rate.js", 0), ("./dist/rate.js", 3)])
+def test_a_build_counts_only_if_jest_loads_it(web, local, loaded, exit_code):
+    (web / "rate.test.js").write_text(f"test('loads', () => {{ require('{loaded}') }})\n")
+    sh(web, "mkdir dist; cp rate.js dist; echo 'exports.untested = () => 1' > tax.js")
+    assert local("--check", "node_modules/.bin/jest", folder=web).returncode == exit_code
+
+
+def test_a_neighbour_is_found_and_a_tracked_link_does_not_lead_back(clone, local):
+    sh(clone, 'mkdir ../library; touch ../library/file; ln -s "$PWD/src" link; git add link; git commit -m Link')
+    before = digest_of(clone)
+    assert PROOF in local("--check", f"cat ../library/file && touch link/new && {UNITTEST}").stdout
+    assert digest_of(clone) == before
+
+
+def test_an_edit_during_the_check_does_not_reach_it(clone, local):
+    sh(clone, "mkdir data; echo old > data/file")
+    edit = f"echo new | tee data/file '{clone}/data/file' '{clone}/src/cart.py'"
+    result = local("--check", f"! grep new data/file && {edit} && {UNITTEST}")
+    assert PROOF in result.stdout
+    assert "missing in some runs: data/file" in result.stderr
 
 
 def test_what_is_not_copied_is_named_when_a_check_fails(clone, local, monkeypatch):

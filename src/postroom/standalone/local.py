@@ -28,6 +28,7 @@ from postroom.standalone.transcript import Transcript
 from postroom.verify.change_check import ChangeToCheck, check_change
 from postroom.verify.environment.copied_workspace import CopiedWorkspace
 from postroom.verify.environment.installed import Installed, list_installed
+from postroom.verify.evidence.model import Finding
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
@@ -84,16 +85,23 @@ class LocalCheck:
                 report = self._check(verifier, ChangeToCheck(revisions.head, revisions.base), installed, transcript)
             finally:
                 self._warn_of_redirected_installs(verifier.shell, installed)
+                if workspace.changed_meanwhile:
+                    paths = some_of(sorted(workspace.changed_meanwhile))
+                    self.dialog.warn(f"changed in your clone during the check, and missing in some runs: {paths}")
                 workspace.save()
             if self.options.check and not report.obstacle:  # a mistyped command must not replace one that works
                 (folder / _LAST_COMMAND).write_text(self.options.check, errors="surrogateescape")
+            head = work_tree.resolve("HEAD")
+            if head != revisions.head:
+                report.findings.append(Finding("uncommitted_work", commit=head))
             return report
 
     def _choose_recipe(self, source: Repository, revisions: Revisions, folder: Path, changed: set[str]) -> Recipe:
         given = self.options.check
         flags = {"check": given} if given else {}
         written = resolve_recipe(Project.read(source, revisions.base.commit), self.configuration.commands, flags=flags)
-        return choose_recipe(written, memory=folder / _LAST_COMMAND, root=self.clone.folder, changed=changed)
+        memory = folder / _LAST_COMMAND
+        return choose_recipe(written, memory=memory, root=self.clone.folder, changed=changed, dialog=self.dialog)
 
     def _open_shell(
         self, folder: Path, workspace: CopiedWorkspace, installed: Installed, transcript: Transcript

@@ -3,11 +3,11 @@
 import posixpath
 import re
 from collections.abc import Collection
-from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
 from postroom.core.checks import Check
+from postroom.onboarding.dialog import Dialog
 from postroom.standalone.model import CannotCheck
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
@@ -17,12 +17,13 @@ _TASK_RUNNERS = ("make ", "just ", ".venv/bin/tox ")
 """These often install before they test."""
 
 
-def choose_recipe(written: Recipe, *, memory: Path, root: Path, changed: Collection[str]) -> Recipe:
+def choose_recipe(written: Recipe, *, memory: Path, root: Path, changed: Collection[str], dialog: Dialog) -> Recipe:
     """Take the `written` checks, else the command in the file `memory`, else that of a manifest."""
     # A check with services would prepare, and perhaps reset, the user's own database.
     if written.checks and not written.needs.services:
         return replace(written, entries=[replace(entry, setup="", tools={}) for entry in written.entries], from_ci={})
-    with suppress(FileNotFoundError):
+    if memory.exists():
+        dialog.say("The command is that of your last --check in this folder.")
         return Recipe.of(Project(check=memory.read_text(errors="surrogateescape")))
     checks = _find_plain_checks(root, changed)
     if not checks:

@@ -28,6 +28,10 @@ class Measurement:
     """From the hooks for Node: each line that has run, followed by the columns of its code that has not."""
     escapes: dict[str, str] | None = None
     """Why each of some files may have run unseen. None if the report is not the hooks', so that nobody has looked."""
+    old_copies: list[str] = field(default_factory=list)
+    """The files whose lines have run in a build or an installed copy that is older than the file."""
+    possible_old_copies: list[str] = field(default_factory=list)
+    """Those of whose package the tests have loaded such a copy, which cannot be traced to single files."""
     ambiguous: list[str] = field(default_factory=list)
     """Those whose name in the report fits another file too. They have no lines."""
     languages: list[str] = field(default_factory=list)

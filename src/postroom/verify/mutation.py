@@ -23,7 +23,7 @@ _FAILING = {
     ".py": f"raise RuntimeError({_PRODUCT})",
     _SCRIPTS: f"throw new Error(String({_PRODUCT}))",
     ".rb": f"raise String({_PRODUCT})",
-    ".rs .go .java .kt .scala .swift .cs .c .cc .cpp .php .ex .hs .zig": ") broken on purpose (",
+    ".rs .go .java .kt .scala .swift .cs .c .cc .cpp .h .hpp .pyx .php .ex .hs .zig": ") broken on purpose (",
 }
 """A last line for each language. Where that is possible it is valid code, which a linter lets pass."""
 _LINES = {suffix: line for suffixes, line in _FAILING.items() for suffix in suffixes.split()}
@@ -57,8 +57,12 @@ def is_in_source_folder(path: str) -> bool:
 
 def can_print_marker(sources: Sequence[str]) -> bool:
     """Return whether most of the files still run when they are broken. The others do not compile."""
-    runnable = [path for path in sources if _PRODUCT in _LINES[PurePosixPath(path).suffix]]
+    runnable = [path for path in sources if not is_compiled(path)]
     return len(runnable) >= len(sources) / 2
+
+
+def is_compiled(source: str) -> bool:
+    return _PRODUCT not in _LINES[PurePosixPath(source).suffix]
 
 
 def find_lintable(paths: Sequence[str]) -> list[str]:

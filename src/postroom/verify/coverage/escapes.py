@@ -22,6 +22,13 @@ def has_read_checkout(watch: UntrustedFolder) -> bool:
     return watch.is_file(_NOTES) and b"read" in watch.read(_NOTES, _MAX_BYTES).split(b"\n")
 
 
+def list_noted(watch: UntrustedFolder, paths: Paths, kind: str) -> list[str]:
+    """Return the tracked files that have a note of this kind."""
+    notes = watch.read(_NOTES, _MAX_BYTES) if watch.is_file(_NOTES) else b""
+    files = set(re.findall(f"(?m)^{kind} (.+)", os.fsdecode(notes)))
+    return sorted({paths.of_path(file) for file in files} & paths.tracked)
+
+
 def read_escapes(watch: UntrustedFolder, paths: Paths, wanted: Collection[str]) -> dict[str, str]:
     """Return a reason for each wanted file that may have run unseen."""
     notes = watch.read(_NOTES, _MAX_BYTES) if watch.is_file(_NOTES) else b""

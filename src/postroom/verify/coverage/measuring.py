@@ -11,7 +11,7 @@ from pathlib import Path
 from postroom.core.checks import COVERAGE, FILES, TESTS, Check
 from postroom.core.untrusted import UntrustedFolder
 from postroom.verify.coverage import launchers
-from postroom.verify.coverage.escapes import UNMEASURED, has_read_checkout, read_escapes
+from postroom.verify.coverage.escapes import UNMEASURED, has_read_checkout, list_noted, read_escapes
 from postroom.verify.coverage.formats import CoverageReader
 from postroom.verify.coverage.languages import language_of
 from postroom.verify.execution.verifier import Verifier
@@ -135,7 +135,12 @@ def read_watched(reader: CoverageReader, watch: UntrustedFolder) -> Measurement:
             return Measurement(problem=text.name(watch.read(path, _MAX_PROBLEM_BYTES).decode(errors="replace").strip()))
     measurement = reader.read_all(watch, [path for path in paths if path.endswith((".lcov", ".out"))])
     escapes = dict.fromkeys(reader.unprofiled, UNMEASURED) | read_escapes(watch, reader.paths, reader.wanted)
-    return replace(measurement, escapes=escapes)
+    return replace(
+        measurement,
+        escapes=escapes,
+        old_copies=list_noted(watch, reader.paths, "old"),
+        possible_old_copies=list_noted(watch, reader.paths, "maybe-old"),
+    )
 
 
 def _insert_tests(script: str, tests: str) -> str:

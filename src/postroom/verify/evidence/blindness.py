@@ -4,15 +4,13 @@ from collections.abc import Iterable, Iterator
 
 from postroom.git.limits import some_of
 from postroom.verify import mutation
-from postroom.verify.coverage.escapes import COPY
-from postroom.verify.coverage.measuring import is_as_good
 from postroom.verify.evidence.accounts import account_old_tests
 from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.observations import Observations
+from postroom.verify.evidence.old_copies import OldCopies, is_worse
 from postroom.verify.execution.flaky import count_failures
-from postroom.verify.model import Measurement
 from postroom.verify.recipes.recipe import is_checked, is_test
 from postroom.verify.runs import Run, Tree
 from postroom.verify.watching.records import LATER_RUN
@@ -39,9 +37,12 @@ def list_ignored_failures(comparison: Comparison) -> list[str]:
 
 def list_runs(seen: Observations) -> Iterator[Run]:
     """Break the sources at once, until one check notices."""
-    if not (find(seen) and (sources := _choose_sources(seen))):
+    old_copies = suspect_old_copies(seen)
+    yield from old_copies.list_runs()
+    sources = _only_sources(seen.facts.changes.files, seen.facts)  # all, since no test need import the changed ones
+    if old_copies.list_unchecked() or not (find(seen) and sources):
         return
-    for name in _list_suites(seen):
+    for name in seen.suites:
         only = seen.head.with_prerequisites([name], list(seen.head.results))
         yield Run(Tree.BROKEN, dict.fromkeys(only, ()), broken=sources)
 
@@ -52,46 +53,22 @@ def find(seen: Observations) -> str:
     is_doubted = facts.doubt == "guessed" or (facts.doubt and list_changed_sources(facts))
     if seen.failed or not (is_doubted and _only_sources([*facts.changes.files, *facts.changes.code], facts)):
         return ""
-    for name in _list_suites(seen):
-        usual = seen.head.results[name]
+    if paths := suspect_old_copies(seen).list_unchecked():
+        return f"the tests may run an old build or an installed copy: breaking {some_of(paths)} does not reach them"
+    for name in seen.suites:
         result = seen.latest.get((Tree.BROKEN, name))
-        if result and not result.has_passed and (usual.has_passed or not is_as_good(result, usual)):
+        if result and is_worse(result, seen.head.results[name]):
             return ""
     if any(result.has_passed and count_failures(result) for result in seen.head.results.values()):
         return "the check exits with 0 although tests fail"
-    if suspects := _list_possible_copies(seen):
-        return f"the check passes although {some_of(suspects)} is broken, and the tests may run another copy of it"
     has_nothing_to_miss = any(tally.tests for tally in facts.tallies.values()) and not list_changed_sources(facts)
-    if has_nothing_to_miss or _list_run_files(seen) or _needs_change(seen):
+    if has_nothing_to_miss or seen.run_files or _needs_change(seen):
         return ""
     return "the check passes although every source file is broken, and no test was seen to run the changed code"
 
 
-def _choose_sources(seen: Observations) -> list[str]:
-    """Without a suspect, choose all, since no test need import the changed ones."""
-    return _list_possible_copies(seen) or _only_sources(seen.facts.changes.files, seen.facts)
-
-
-def _list_possible_copies(seen: Observations) -> list[str]:
-    """Return the changed sources in whose place the user's tests may run a build or an installed copy.
-
-    The lines of such a copy can count as those of its source, so only a result that differs rules it out.
-    """
-    if seen.facts.doubt != "installed":
-        return []
-    changed = [path for path in list_changed_sources(seen.facts) if path in seen.facts.changes.files]
-    run_files = _list_run_files(seen)
-    copied: set[str] = set()
-    for measurement in _list_measurements(seen):
-        copied.update(path for path, reason in (measurement.escapes or {}).items() if reason == COPY)
-    if only_copied := [path for path in changed if path in copied - run_files]:
-        return only_copied
-    return [] if _needs_change(seen) else [path for path in changed if path in run_files]
-
-
-def _list_suites(seen: Observations) -> list[str]:
-    others = [name for name, result in seen.head.results.items() if not result.is_linter]
-    return list(seen.facts.tallies or others or seen.head.results)
+def suspect_old_copies(seen: Observations) -> OldCopies:
+    return OldCopies(seen, list_changed_sources(seen.facts))
 
 
 def _needs_change(seen: Observations) -> bool:
@@ -101,16 +78,6 @@ def _needs_change(seen: Observations) -> bool:
         findings = CheckFindings(comparison)
         kinds.update(finding.kind for finding in [*findings.new_tests(()), *findings.previous_versions(())])
     return not kinds.isdisjoint(["fails_without_fix", "unloaded_without_fix", "old_tests_fail"])
-
-
-def _list_measurements(seen: Observations) -> list[Measurement]:
-    measured = [result for (tree, _), result in seen.latest.items() if tree in (Tree.COVERAGE, Tree.COVERAGE_OF_FILES)]
-    return [result.coverage for result in [*seen.head.results.values(), *measured] if result.coverage]
-
-
-def _list_run_files(seen: Observations) -> set[str]:
-    measurements = _list_measurements(seen)
-    return {path for path in seen.facts.changes.code if any(measurement.run.get(path) for measurement in measurements)}
 
 
 def _only_sources(paths: Iterable[str], facts: Facts) -> list[str]:

@@ -11,7 +11,7 @@ from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.samples import Sampler
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.execution import flaky
-from postroom.verify.model import CheckResult, Verification
+from postroom.verify.model import CheckResult, Measurement, Verification
 from postroom.verify.recipes.recipe import covers
 from postroom.verify.runs import FinishedRun, Tree
 
@@ -70,6 +70,26 @@ class Observations:
         samplers = {check.name: Sampler(check, facts) for check in facts.recipe.checks if check.name in names}
         return {name: sampler for name, sampler in samplers.items() if sampler.is_possible}
 
+    @property
+    def suites(self) -> list[str]:
+        """The checks that run tests, or that may."""
+        others = [name for name, result in self.head.results.items() if not result.is_linter]
+        return list(self.facts.tallies or others or self.head.results)
+
+    @property
+    def measurements(self) -> list[Measurement]:
+        """Those of the change as it is."""
+        later = [result for (tree, _), result in self.latest.items() if tree in (Tree.COVERAGE, Tree.COVERAGE_OF_FILES)]
+        return [result.coverage for result in [*self.head.results.values(), *later] if result.coverage]
+
+    @cached_property
+    def run_files(self) -> set[str]:
+        """The changed files with code of which some line has run."""
+        paths: set[str] = set()
+        for measurement in self.measurements:
+            paths.update(path for path in self.facts.changes.code if measurement.run.get(path))
+        return paths
+
     def survey_lines(self) -> LineSurvey:
         changes = self.facts.changes
         return LineSurvey(
@@ -77,7 +97,7 @@ class Observations:
             recipe=self.facts.recipe,
             head=self.head,
             has_passed=not self.failed,
-            # A planted crash would not get into one. In a copy of the user's clone, `blindness.py` looks for it.
+            # A planted crash would not get into one. In a copy of the user's clone, `old_copies.py` looks for it.
             may_have_old_build=not (self.head.is_clean or self.facts.doubt == "installed"),
             history=self.history,
             test_texts=changes.texts,

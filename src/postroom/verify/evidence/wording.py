@@ -21,7 +21,7 @@ Kind = Literal[
     "preview_failed", "preview_refused", "pages_pending", "merge_conflict", "merge_unobserved",
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
     "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
-    "old_tests_not_compared", "installed_environment", "installed_may_be_old",
+    "old_tests_not_compared", "installed_environment", "installed_may_be_old", "build_may_be_old", "uncommitted_work",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
@@ -41,6 +41,12 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
     "installed_environment": ("note", "The checks ran with your installed environment"),
     "installed_may_be_old": ("note", "Nothing was installed for the changed {paths}"),
+    "build_may_be_old": (
+        "note",
+        "Some tests may have run an old build or an installed copy of {paths}; to rule that out, build or install it "
+        "in the test command",
+    ),
+    "uncommitted_work": ("note", "The checks ran on {commit} with its uncommitted work"),
     "setup_reused": ("note", "Setup was not run again, since the change does not seem to affect what it installs"),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),

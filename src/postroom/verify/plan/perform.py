@@ -7,7 +7,7 @@ from postroom.git.edits import commit_edited
 from postroom.verify.ci_record import CiProofs
 from postroom.verify.coverage.confirmation import insert_crashes
 from postroom.verify.coverage.diff import read_diff
-from postroom.verify.coverage.lines import list_measurable
+from postroom.verify.coverage.lines import list_instruments, list_measurable
 from postroom.verify.coverage.measuring import measure_check
 from postroom.verify.coverage.sources import Source, read_sources
 from postroom.verify.evidence.changes import Changes
@@ -71,6 +71,9 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
     if run.tree is Tree.CONTROL:
         return verifier.verify_twice(commit, name=run.tree, only=run.only).results
 
+    if run.tree is Tree.BROKEN and facts.doubt == "installed":  # the hooks tell whether any test still loads a copy
+        sources = [source for source in facts.sources if source.path in run.broken]
+        verifier = replace(verifier, instruments=list_instruments(verifier, commit, sources), keeps_going=run.only)
     if run.tree is Tree.BROKEN:  # the exit code is what this is about
         return verifier.verify(commit, name=run.tree, only=run.only).results
 

@@ -221,6 +221,8 @@ class Assessment:
             findings.append(Finding("installed_environment"))
             if manifests := [path for path in self._changes.code if is_manifest(path)]:
                 findings.append(Finding.about("installed_may_be_old", manifests))
+            if paths := blindness.suspect_old_copies(self._seen).list_unsettled():
+                findings.append(Finding.about("build_may_be_old", paths))
         for comparison in self._comparisons:
             findings += CheckFindings(comparison).verdict()
         if self._head.reuses_setup:

@@ -13,11 +13,11 @@ MARKS: dict[Level, str] = {"failure": "❌", "warning": "⚠️", "good": "✅",
 """By level, in the order in which findings are listed."""
 MAX_NOTE_LINES = 2
 MAX_NOTE_LENGTH = 140
-_IN_HEADING = ("merged", "clean_checkout", "installed_environment")
+_IN_HEADING = ("merged", "clean_checkout", "installed_environment", "uncommitted_work")
 _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
 _FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run", "old_tests_not_compared")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
-_ESSENTIAL = (*VERDICTS, "installed_may_be_old", "single_lines_not_run", "lines_partly_measured")
+_ESSENTIAL = (*VERDICTS, "installed_may_be_old", "build_may_be_old", "single_lines_not_run", "lines_partly_measured")
 
 
 class Line(NamedTuple):
@@ -45,7 +45,9 @@ class Summary:
     def heading(self, commit: str) -> str:
         heading = f"Checked by Postroom at {commit}"
         for finding in self._findings:
-            if finding.kind == "merged":
+            if finding.kind == "uncommitted_work":  # the clone lacks the commit that was made of it
+                heading = heading.replace(commit, f"{finding.commit[: len(commit)]} plus uncommitted work")
+            elif finding.kind == "merged":
                 heading += f", as if merged into {self._quote(finding.base)} at {finding.commit[: max(len(commit), 7)]}"
             elif finding.kind == "clean_checkout":
                 heading += ", in a clean checkout"

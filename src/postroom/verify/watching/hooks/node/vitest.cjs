@@ -134,6 +134,7 @@ function finish(vitest, record, run) {
   for (const error of errors) record.add({ name: "Unhandled error", outcome: "error", error });
   if (run.coverageReport && files.length) {
     require("./coverage/istanbul.cjs").save(() => JSON.parse(readFileSync(run.coverageReport)));
+    require("./coverage/copies.cjs").noteExisting();
   }
   const hasAllFiles = files.length >= run.fileCount || Boolean(vitest.config.shard && !errors.length);
   const hasThreshold = run.coverageReport && hasCoverageThreshold(vitest.config.coverage);

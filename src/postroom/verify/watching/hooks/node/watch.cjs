@@ -80,7 +80,11 @@ function observe(owner, name, listener) {
     attempt(() => listener(args, findCaller));
     return Reflect.apply(original, self, args);
   }
-  owner[name] = new Proxy(owner[name], { apply });
+  function construct(original, args, subclass) {
+    attempt(() => listener(args));
+    return Reflect.construct(original, args, subclass);
+  }
+  owner[name] = new Proxy(owner[name], { apply, construct });
 }
 
 function noteSnapshot(file) {

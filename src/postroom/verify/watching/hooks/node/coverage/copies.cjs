@@ -1,7 +1,7 @@
 // Notices built and installed copies of the measured files, whose lines cannot be traced back.
 "use strict";
 
-const { existsSync, readFileSync, readdirSync } = require("fs");
+const { existsSync, readFileSync, readdirSync, statSync } = require("fs");
 const path = require("path");
 const watch = require("../watch.cjs");
 const escapes = require("./escapes.cjs");
@@ -11,7 +11,8 @@ const TEMPORARY = path.dirname(watch.FOLDER);
 const TOOLING = /\/node_modules\/|\/\.pnp\.|\/\.yarn\/|\/corepack\/|\.timestamp-/;
 
 let tracked;
-let hasNotedBuild = false;
+const packages = new Map();
+const notes = new Set();
 
 /** Whether a script was made during the setup or the check. */
 function isBuild(file) {
@@ -22,24 +23,68 @@ function isBuild(file) {
   return !tracked.has(path.relative(root, file));
 }
 
-/** Any measured script may be part of a build. */
+/** Any measured script may be part of a build, and most likely of one in its own package. */
 function noteBuilds(files) {
-  if (hasNotedBuild || !files.some(isBuild)) return;
-  hasNotedBuild = true;
-  for (const file of watch.measuredScripts()) escapes.note("copy", file);
+  const builds = files.filter(isBuild);
+  if (!builds.length) return;
+  for (const file of watch.measuredScripts()) {
+    noteOnce("copy", file);
+    const ownBuilds = builds.filter((build) => packageOf(build).folder === packageOf(file).folder);
+    if (ownBuilds.some((build) => isOlder(build, file))) noteOnce("maybe-old", file);
+  }
+}
+
+/** For a build whose source map names these `sources`. */
+function noteMappedBuild(build, sources) {
+  noteBuilds(sources);
+  for (const file of watch.measuredScripts()) {
+    if (sources.includes(file) && isBuild(build) && isOlder(build, file)) noteOnce("old", file);
+  }
 }
 
 /** `isUsed` gets a path such as `/node_modules/shop/`, for the package of each measured file. */
 function noteInstalled(isUsed) {
   for (const file of watch.measuredScripts()) {
-    const name = packageOf(path.dirname(file));
-    if (name && isUsed(`/node_modules/${name}/`)) escapes.note("copy", file);
+    const { name } = packageOf(file);
+    if (name && isUsed(`/node_modules/${name}/`)) {
+      noteOnce("copy", file);
+      noteOnce("maybe-old", file);
+    }
   }
 }
 
-function packageOf(folder) {
-  const name = watch.attempt(() => JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8")).name);
-  return name || (folder === watch.request().root ? "" : packageOf(path.dirname(folder)));
+/** Jest hands each module that a test loads to one of these. */
+function watchCompiled() {
+  const vm = require("vm");
+  const onCompile = (args) => {
+    const { filename, identifier } = args[args.length - 1];
+    const file = filename || identifier;
+    noteBuilds([file]);
+    noteInstalled((folder) => file.includes(folder));
+  };
+  for (const name of ["Script", "SourceTextModule", "compileFunction"]) {
+    if (vm[name]) watch.observe(vm, name, onCompile);
+  }
+}
+
+function noteOnce(kind, file) {
+  if (!notes.has(kind + file)) escapes.note(kind, file);
+  notes.add(kind + file);
+}
+
+function isOlder(build, source) {
+  return watch.attempt(() => statSync(build).mtimeMs < statSync(source).mtimeMs);
+}
+
+/** Returns the `name` and `folder` of the package that a path is in. */
+function packageOf(entry) {
+  const folder = path.dirname(entry);
+  if (!packages.has(folder)) {
+    const name = watch.attempt(() => JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8")).name);
+    const isOutermost = !folder.startsWith(`${watch.request().root}/`);
+    packages.set(folder, name || isOutermost ? { name, folder } : packageOf(folder));
+  }
+  return packages.get(folder);
 }
 
 /** For a runner that does not tell what it has loaded, each copy in the checkout counts. */
@@ -58,6 +103,6 @@ function listFiles(folder) {
   });
 }
 
-module.exports = { noteBuilds, noteExisting, noteInstalled };
+module.exports = { noteBuilds, noteExisting, noteInstalled, noteMappedBuild, watchCompiled };
 
 //# sourceURL=postroom:coverage/copies.cjs

@@ -2,7 +2,6 @@
 "use strict";
 
 const watch = require("../watch.cjs");
-const copies = require("./copies.cjs");
 const escapes = require("./escapes.cjs");
 const parts = require("./parts.cjs");
 
@@ -13,7 +12,6 @@ function save(read) {
     const files = watch.request().measure.filter((file) => report[file]);
     parts.save(files.flatMap((file) => pointsOf(file, report[file].data || report[file])));
     for (const file of watch.measuredScripts()) if (!report[file]) escapes.note("unmeasured", file);
-    copies.noteExisting();
   } catch {
     parts.saveProblem("the test runner reported no coverage");
   }

@@ -20,7 +20,8 @@ function pointsOf(script) {
   if (isMeasured && keepsPositions(script)) return plainPoints(script, hasRunAt);
   const map = script.sourceMapURL && watch.attempt(() => sourceMap.read(script.sourceMapURL, script.file));
   const leadsToSource = map && map.files.some((file) => file !== script.file && existsSync(file));
-  if (!isMeasured) copies.noteBuilds(leadsToSource ? map.files : [script.file]);
+  if (!isMeasured && leadsToSource) copies.noteMappedBuild(script.file, map.files);
+  else if (!isMeasured) copies.noteBuilds([script.file]);
   if (!map) {
     if (isMeasured && hasOwnCode(script)) parts.saveProblem("a changed file is compiled without a source map");
     return [];

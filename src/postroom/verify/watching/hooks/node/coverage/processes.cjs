@@ -20,6 +20,7 @@ function begin() {
   if (watch.request().notes_reads) require("./reads.cjs").start();
   const isInTests = !watch.isOutermost();
   if (isInTests) escapes.watchChildren();
+  if (isRunnersWorker(["jest"])) copies.watchCompiled();
   if (!watch.measuredScripts().length || isRunnersWorker()) return;
 
   const id = watch.uniqueName();
@@ -43,9 +44,9 @@ function noteLoaded() {
 }
 
 /** The workers of Jest and Vitest are measured by their hooks. */
-function isRunnersWorker() {
+function isRunnersWorker(runners = ["jest", "vitest"]) {
   const parent = isMainThread ? process.ppid : process.pid;
-  return WORKER.test(process.argv[1]) && ["jest", "vitest"].some((runner) => existsSync(markOf(runner, parent)));
+  return WORKER.test(process.argv[1]) && runners.some((runner) => existsSync(markOf(runner, parent)));
 }
 
 /** These never exit. Node's thread for module loaders has no script. */
@@ -72,6 +73,7 @@ function markOf(runner, pid) {
 /** Makes this process an outermost runner, and returns the function that ends that. */
 function beginRunner(runner) {
   ownRunner = runner;
+  if (runner === "jest") copies.watchCompiled();
   escapes.watchChildren((argument) => WORKER.test(argument)); // a spare worker may be killed before its preload
   mkdirSync(RUNNERS, { recursive: true });
   writeFileSync(markOf(runner, process.pid), "");

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import mmap
 import os
+import posix
 import sys
 from contextlib import suppress
 from io import FileIO
 
 from . import COVERAGE, TYPE_CHECKING, escapes
-from .request import find_original
+from .request import INSTALLED, find_original
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -75,6 +76,8 @@ class Report:
         original = find_original(file, namesakes)
         for source in [original] if original else namesakes:
             is_equal = _is_equal(file, source)
+            if (original or is_equal) and _is_old_copy(file, source):
+                escapes.note("old" if original and is_equal else "maybe-old", source)
             if original and is_equal:
                 return source
             if original or is_equal:
@@ -90,6 +93,17 @@ def read(path: str) -> bytes:
 def _is_equal(one: str, other: str) -> bool:
     try:
         return read(one) == read(other)
+    except OSError:
+        return False
+
+
+def _is_old_copy(file: str, source: str) -> bool:
+    """An installed `redis/client.py` is no copy of the module `shop.redis.client`."""
+    _, is_installed, ending = file.rpartition(INSTALLED)
+    try:
+        if is_installed and os.path.exists(source[: -len(ending)] + "__init__.py"):
+            return False
+        return posix.stat(file).st_mtime < posix.stat(source).st_mtime
     except OSError:
         return False
 
