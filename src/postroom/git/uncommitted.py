@@ -39,6 +39,8 @@ def commit_work(git: Repository, *, head: str, base: str, private: Sequence[str]
     if any(entry.startswith("u ") for entry in entries):
         raise GitError("the working tree has unresolved conflicts; resolve them, and run `git add` on those files")
     untracked = [entry[2:] for entry in entries if entry.startswith("? ")]
+    # Claude Code's sandbox mounts /dev/null at names such as `.bashrc`, which git takes for files and cannot add.
+    untracked = [path for path in untracked if not (git.folder / path).is_char_device()]
     changed = [entry.split(" ", 8) for entry in entries if entry.startswith("1 ")]
     edited_submodules = [path for _, _, submodule_state, *_, path in changed if "M" in submodule_state]
 
