@@ -199,7 +199,7 @@ def test_a_change_gets_the_runners_recipe_but_no_secret_and_leaves_nothing(shop,
     result = verify(sandbox=True)
     assert result.returncode == 0, result.stderr
     assert "test ! -e key" in result.stdout
-    assert "left out: .env, key" in result.stderr
+    assert "left out of the change: .env, key" in result.stderr
     sh(shop, "git switch -c other main; commit price 3")
     assert verify(sandbox=True).returncode == 0
 

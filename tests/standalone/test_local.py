@@ -1,15 +1,18 @@
 """`postroom verify --local`, with real environments."""
 
+import errno
 import hashlib
 import json
 import os
 import socket
+import subprocess
 import sys
 
 import pytest
 
 from cli.in_process import invoke
 from postroom.verify.environment import installed
+from postroom.verify.environment.relocation import Relocation
 from requirements import require
 from runners.repositories import sh
 from verify.watching import node_projects
@@ -123,6 +126,17 @@ def test_an_environment_outside_the_clone_runs_the_copy_and_is_not_written(tmp_p
     assert "a check has installed the copy into your environment" in result.stderr
 
 
+def test_meson_python_is_pointed_at_the_build_folder_of_the_copy(tmp_path, clone, local):
+    environment = (clone / ".venv").rename(tmp_path / "environment")
+    finder = f"class Finder:\n    _build_path = '{clone}/dist'\n    def find_spec(*_): pass\n"
+    (environment / PACKAGES / "editable.py").write_text(f"import sys\n{finder}sys.meta_path.append(hook := Finder())")
+    (environment / PACKAGES / "editable.pth").write_text("import editable\n")
+    sh(clone, "mkdir dist; touch dist/build.ninja")
+    build = """python -c 'import editable; open(editable.hook._build_path + "/log", "w")'"""
+    assert PROOF in local("--check", f"{build} && {UNITTEST}", UV_PROJECT_ENVIRONMENT=str(environment)).stdout
+    assert not (clone / "dist/log").exists()
+
+
 def test_a_file_that_no_test_loads_gets_a_warning(clone, local):
     (clone / "src/tax.py").write_text("def rate():\n    return 7\n")
     assert "Not run: src/tax.py:1-2 (function rate)" in local("--check", UNITTEST).stdout
@@ -209,9 +223,54 @@ def test_a_neighbour_is_found_and_a_tracked_link_does_not_lead_back(clone, local
     assert digest_of(clone) == before
 
 
+def test_a_command_that_names_the_clone_runs_in_the_copy(clone, local):
+    assert PROOF in local("--check", f"cd '{clone}' && touch trace && {UNITTEST}").stdout
+    assert not (clone / "trace").exists()
+
+
+@pytest.mark.parametrize("tool", ["uv", "pipenv"])
+def test_an_environment_is_found_where_its_tool_has_put_it(tmp_path, clone, local, tool):
+    (clone / ".venv").rename(tmp_path / "environment")
+    if tool == "pipenv":
+        (clone / ".venv").write_text(f"{tmp_path}/environment\n")
+    variables = {"UV_PROJECT_ENVIRONMENT": f"{tmp_path}/environment"} if tool == "uv" else {}
+    assert PROOF in local(**variables).stdout
+
+
+def test_cargo_does_not_build_into_a_folder_outside_the_clone(tmp_path, clone, local):
+    cargo = sh(clone, f"rustup which cargo || echo {require('cargo')}")
+    (clone / "Cargo.toml").write_text('[package]\nname = "shop"\nversion = "0.1.0"\n')
+    sh(clone, "touch src/lib.rs; git add Cargo.toml src/lib.rs; git commit -m Rust")
+    variables = {"CARGO_TARGET_DIR": f"{tmp_path}/shared", "PATH": f"{os.path.dirname(cargo)}:{os.environ['PATH']}"}
+    assert PROOF in local("--check", f"cargo check --offline && {UNITTEST}", **variables).stdout
+    assert not (tmp_path / "shared").exists()
+
+
+def test_it_works_in_an_agents_sandbox(tmp_path, clone, variables):
+    (tmp_path / "scratch").mkdir()
+    (clone / ".bashrc").touch()
+    mounts = ["--ro-bind", "/", "/", "--dev-bind", "/dev", "/dev", "--ro-bind", tmp_path, tmp_path]
+    mounts += ["--ro-bind", "/dev/null", clone / ".bashrc"]
+    mounts += ["--bind", tmp_path / "scratch", tmp_path / "scratch", "--setenv", "TMPDIR", tmp_path / "scratch"]
+    command = [require("bubblewrap"), *mounts, sys.executable, "-m", "postroom", "verify", "--local"]
+    result = subprocess.run(command, cwd=clone, env=variables, capture_output=True, text=True, timeout=120, check=False)
+    assert PROOF in result.stdout, result.stderr
+
+
+def test_a_full_disk_is_named_and_relieved(tmp_path, local, monkeypatch):
+    def fail(*_):
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+
+    monkeypatch.setattr(Relocation, "copy", fail)
+    result = local()
+    assert result.returncode == 3
+    folder = result.stderr.partition("the disk is full, so the copy in ")[2].partition(" was removed")[0]
+    assert os.listdir(folder) == []
+
+
 def test_an_edit_during_the_check_does_not_reach_it(clone, local):
-    sh(clone, "mkdir data; echo old > data/file")
-    edit = f"echo new | tee data/file '{clone}/data/file' '{clone}/src/cart.py'"
+    sh(clone, "mkdir data; echo old > data/file; ln -s 'my shop' ../editor")
+    edit = "echo new | tee data/file ../editor/data/file ../editor/src/cart.py"
     result = local("--check", f"! grep new data/file && {edit} && {UNITTEST}")
     assert PROOF in result.stdout
     assert "missing in some runs: data/file" in result.stderr

@@ -38,6 +38,25 @@ def test_a_link_follows_the_clone_or_keeps_its_destination(tmp_path, link, expec
     assert os.readlink(copy / "link") == expected.format(root=tmp_path)
 
 
+@pytest.mark.parametrize(
+    ("location", "expected"),
+    [
+        ("./", "./"),
+        ("../cache/a.zip/", "../../cache/a.zip/"),
+        ("./.yarn/__virtual__/a-1/2/cache/a.zip/", "./.yarn/__virtual__/a-1/3/cache/a.zip/"),
+        ("./.yarn/__virtual__/a-1/1/packages/a/", "./.yarn/__virtual__/a-1/1/packages/a/"),
+    ],
+)
+def test_yarn_still_finds_its_global_cache(tmp_path, location, expected):
+    clone = tmp_path / "shop"
+    copy = tmp_path / "in/copy"
+    clone.mkdir()
+    copy.mkdir(parents=True)
+    (clone / ".pnp.cjs").write_text(f'"packageLocation": "{location}",')
+    Relocation([clone], copy).copy(clone, ".pnp.cjs", (clone / ".pnp.cjs").stat())
+    assert (copy / ".pnp.cjs").read_text() == f'"packageLocation": "{expected}",'
+
+
 def test_a_binary_file_is_copied_as_it_is(tmp_path):
     content = b"\0" + os.fsencode(tmp_path / "shop")
     for name in ("shop", "copy"):

@@ -74,7 +74,7 @@ class LocalCheck:
             )
             transcript = Transcript(folder / "output.log")
             verifier = Verifier(
-                recipe=recipe,
+                recipe=_relocate(recipe, workspace),
                 workspace=workspace,
                 source=source,
                 shell=self._open_shell(folder, workspace, installed, transcript),
@@ -88,7 +88,7 @@ class LocalCheck:
                 if workspace.changed_meanwhile:
                     paths = some_of(sorted(workspace.changed_meanwhile))
                     self.dialog.warn(f"changed in your clone during the check, and missing in some runs: {paths}")
-                workspace.save()
+                workspace.close()
             if self.options.check and not report.obstacle:  # a mistyped command must not replace one that works
                 (folder / _LAST_COMMAND).write_text(self.options.check, errors="surrogateescape")
             head = work_tree.resolve("HEAD")
@@ -121,8 +121,9 @@ class LocalCheck:
 
     def _announce(self, revisions: Revisions, verifier: Verifier, installed: Installed, changed: set[str]) -> None:
         """Name the commands and the runtimes, so that a wrong choice is seen before the tests end."""
-        rows = [("command", one_line(check.command)) for check in verifier.recipe.checks]
         area = verifier.workspace.area
+        commands = [check.command.replace(str(area.root), str(self.clone.folder)) for check in verifier.recipe.checks]
+        rows = [("command", one_line(command)) for command in commands]
         with self.dialog.waiting("copying the clone"):
             verifier.workspace.checkout(revisions.head, verifier.recipe)
         folder = area.folder(verifier.recipe.checks[0].directory)
@@ -156,3 +157,9 @@ class LocalCheck:
                 f"a check has installed the copy into your environment ({some_of(list(map(str, files)))}). To repair "
                 f"that, run `pip install -e .` or your usual install command in {installed.origin}"
             )
+
+
+def _relocate(recipe: Recipe, workspace: CopiedWorkspace) -> Recipe:
+    """Agents often name the clone in a command, as in `cd /home/me/shop && pytest`."""
+    entries = [replace(entry, command=workspace.relocation.in_text(entry.command)) for entry in recipe.entries]
+    return replace(recipe, entries=entries)

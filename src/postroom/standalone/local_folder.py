@@ -11,6 +11,7 @@ from pathlib import Path
 from postroom.git import places
 from postroom.git.files import delete, locked, take_turn
 from postroom.standalone.model import CannotCheck
+from postroom.verify.execution.executor import FULL_DISK
 from postroom.verify.results import digest
 
 KEEP_S = 7 * 86_400
@@ -24,7 +25,14 @@ def lock_local_folder(data: Path, clone: Path, *, on_wait: Callable[[], None]) -
     folder.mkdir(0o700, exist_ok=True)
     with take_turn(folder, on_wait=on_wait):
         folder.touch()
-        yield folder
+        try:
+            yield folder
+        except OSError as error:
+            if not any(message in str(error) for message in FULL_DISK):
+                raise
+            _empty(folder)
+            hint = "free some space there, or move large ignored files out of the clone"
+            raise CannotCheck(f"the disk is full, so the copy in {folder} was removed", hint=hint) from None
     _empty_unused(root)
 
 
@@ -52,5 +60,9 @@ def _empty_unused(root: Path) -> None:
     for folder in root.iterdir():
         with suppress(OSError), locked(folder, timeout_s=0):
             if folder.stat().st_mtime < time.time() - KEEP_S:
-                for entry in folder.iterdir():
-                    delete(entry)
+                _empty(folder)
+
+
+def _empty(folder: Path) -> None:
+    for entry in folder.iterdir():
+        delete(entry)

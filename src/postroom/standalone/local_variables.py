@@ -1,9 +1,9 @@
 """Give the commands in a copy the user's variables, without letting them lead back to the user's files."""
 
+import json
 import os
-import shutil
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,6 +19,7 @@ _NO_SYNCING = {
 _OF_GIT_HOOK = ("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_OBJECT_DIRECTORY", "GIT_PREFIX")
 _FIND_ENVIRONMENT = {"poetry.lock": ("poetry", "env", "info", "--path"), "Pipfile": ("pipenv", "--venv")}
 """These tools find an environment by the project's path, and would make an empty one for the copy."""
+_CARGO_FOLDERS = {"target_directory": "CARGO_TARGET_DIR", "build_directory": "CARGO_BUILD_BUILD_DIR"}
 _TIMEOUT_S = 30
 _EDITABLE_INSTALLS = ("*.pth", "*.egg-link", "_*editable*.py")
 
@@ -26,11 +27,10 @@ _EDITABLE_INSTALLS = ("*.pth", "*.egg-link", "_*editable*.py")
 def variables_for_copy(installed: Installed, workspace: CopiedWorkspace) -> dict[str, str]:
     relocation = workspace.relocation
     variables = {name: relocation.in_text(value) for name, value in os.environ.items() if name not in _OF_GIT_HOOK}
-    variables |= _NO_SYNCING
+    variables |= _NO_SYNCING | _separate_cargo_builds(installed.origin, workspace)
     root = workspace.area.root
-    at_top = sorted(path for path in installed.versions.get("", ()) if "pyvenv.cfg" in installed.versions.get(path, ()))
     if "VIRTUAL_ENV" not in variables:
-        environment = str(root / at_top[0]) if at_top else _ask_for_environment(installed.origin)
+        environment = relocation.in_text(_find_environment(installed))
         if environment:
             variables |= {"VIRTUAL_ENV": environment, "PATH": f"{environment}/bin:{variables.get('PATH', '')}"}
     if not Path(variables.get("VIRTUAL_ENV", "")).is_relative_to(root):
@@ -52,12 +52,40 @@ def find_redirected_installs(variables: Mapping[str, str], root: Path) -> list[P
     return sorted(files)
 
 
-def _ask_for_environment(clone: Path) -> str:
+def _find_environment(installed: Installed) -> str:
+    """Return the folder of a Python environment that is not activated, or else ""."""
+    clone = installed.origin
+    candidates = [os.environ.get("UV_PROJECT_ENVIRONMENT", ".venv"), *sorted(installed.versions.get("", ()))]
+    if (clone / ".venv").is_file():  # Pipenv writes the environment's path there
+        candidates.append((clone / ".venv").read_text(errors="replace").strip())
+    for candidate in candidates:
+        if os.path.exists(clone / candidate / "pyvenv.cfg"):
+            return str(clone / candidate)
     for manifest, command in _FIND_ENVIRONMENT.items():
-        if (clone / manifest).exists() and shutil.which(command[0]):
-            with suppress(subprocess.SubprocessError):  # there is none yet, and the check will say so
-                answer = subprocess.run(
-                    command, cwd=clone, stdin=subprocess.DEVNULL, capture_output=True, timeout=_TIMEOUT_S, check=True
-                )
-                return os.fsdecode(answer.stdout).strip()
+        if (clone / manifest).exists():
+            return _ask(command, clone)
+    return ""
+
+
+def _separate_cargo_builds(clone: Path, workspace: CopiedWorkspace) -> dict[str, str]:
+    """In a folder that both share, Cargo would later take the build of the base for that of the user's files."""
+    manifests = [path for path in workspace.tracked if os.path.basename(path) == "Cargo.toml"]
+    if not manifests:
+        return {}
+    project = (clone / min(manifests, key=len)).parent
+    metadata = json.loads(_ask(["cargo", "metadata", "--no-deps", "--offline", "--format-version=1"], project) or "{}")
+    variables = {}
+    for key, name in _CARGO_FOLDERS.items():
+        if key in metadata and not Path(metadata[key]).resolve().is_relative_to(clone):
+            variables[name] = str(workspace.folder / "cargo")
+    return variables
+
+
+def _ask(command: Sequence[str], folder: Path) -> str:
+    """Return "" if the tool is missing or fails. The check then says why."""
+    with suppress(OSError, subprocess.SubprocessError):
+        answer = subprocess.run(
+            command, cwd=folder, stdin=subprocess.DEVNULL, capture_output=True, timeout=_TIMEOUT_S, check=True
+        )
+        return os.fsdecode(answer.stdout).strip()
     return ""

@@ -82,7 +82,7 @@ def _working_tree(git: Repository, base: Base, private: Sequence[str], dialog: D
     if work.untracked:
         dialog.say(f"Untracked, and checked too: {some_of([*work.untracked])}")
     if work.left_out:
-        dialog.warn(f"not committed, and left out: {some_of([*work.left_out])}")
+        dialog.warn(f"not committed, and left out of the change: {some_of([*work.left_out])}")
     if work.commit != head:
         name += " with its uncommitted work"
     return Revisions(work.commit, name, base, subject=branch or head)

@@ -38,6 +38,9 @@ class Redirected:
 
     def __init__(self, finder: Any) -> None:
         self._finder = finder
+        build = moved(getattr(finder, "_build_path", os.sep))  # meson-python compiles there at each import
+        if build and os.path.isdir(build):
+            finder._build_path = build
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._finder, name)

@@ -4,7 +4,6 @@ import os
 import posixpath
 from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.untrusted import UntrustedFolder
@@ -34,7 +33,7 @@ class CopiedWorkspace:
 
     def __init__(self, folder: Path, *, clone: Path, source: Repository, installed: Installed, commit: str) -> None:
         """`source` has the commits, of which `commit` is that of the clone's files."""
-        self._folder = folder
+        self.folder = folder
         self._source = source
         self._installed = installed
         self._own_commit = commit
@@ -90,8 +89,9 @@ class CopiedWorkspace:
         self._is_first_checkout = False
         self._is_untouched = True
 
-    def save(self) -> None:
+    def close(self) -> None:
         """Let the next process use the copy."""
+        self._unlink_neighbours()
         self._mirror.save()
 
     def end_checks(self, *, keep_edits: bool) -> list[str]:
@@ -161,13 +161,16 @@ class CopiedWorkspace:
 
     def _link_neighbours(self) -> None:
         """Let a path such as `../library` lead where it does from the clone."""
-        for entry in self._root.parent.iterdir():
+        self._unlink_neighbours()  # a process may have been killed
+        for neighbour in self._users_clone.parent.glob("[!.]*"):
+            if neighbour.name != self._root.name and os.path.isdir(neighbour):
+                self._root.with_name(neighbour.name).symlink_to(neighbour)
+
+    def _unlink_neighbours(self) -> None:
+        """The links could mislead a backup, or somebody who deletes the copy."""
+        for entry in self._root.parent.glob("*"):
             if entry != self._root:
                 delete(entry)
-        with suppress(PermissionError):
-            for neighbour in self._users_clone.parent.glob("[!.]*"):
-                if neighbour.name != self._root.name and os.path.isdir(neighbour):
-                    self._root.with_name(neighbour.name).symlink_to(neighbour)
 
     def _copy_all(self, paths: Sequence[str]) -> None:
         batches = [paths[start : start + _FILES_IN_BATCH] for start in range(0, len(paths), _FILES_IN_BATCH)]

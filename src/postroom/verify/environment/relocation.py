@@ -12,8 +12,12 @@ from pathlib import Path
 from typing import BinaryIO
 from urllib.parse import quote
 
-MAX_TEXT_BYTES = 256 * 1024
-"""The path stands in small files: `.pth` files, the first lines of scripts, and pnpm's shims."""
+MAX_TEXT_BYTES = 16 * 1024 * 1024
+"""The path stands in `.pth` files, the first lines of scripts, pnpm's shims, and the files of build tools."""
+_SAMPLE_BYTES = 16 * 1024
+_YARN_MAPS = (".pnp.cjs", ".pnp.data.json")
+_YARN_LOCATION = re.compile(r'(?<="packageLocation": ")(?:(\./\.yarn/__virtual__/[^/]+)/(\d+)/)?([^"]*)')
+"""A virtual location has the number of steps up from `.yarn` in place of each `../`."""
 _FICLONE = 0x40049409
 """Linux's request to share the blocks of another file."""
 
@@ -42,7 +46,10 @@ class Relocation:
             os.symlink(self.in_link(origin, path, os.readlink(original)), copy)
             return
         with open(original, "rb", buffering=0) as source, open(copy, "xb") as file:
-            self._write(source, file, status.st_size)
+            if path.endswith(_YARN_MAPS):
+                file.write(self._in_yarn_map(source.read(), origin, os.path.dirname(path)))
+            else:
+                self._write(source, file, status.st_size)
             file.flush()
             os.chmod(file.fileno(), stat.S_IMODE(status.st_mode))
             os.utime(file.fileno(), ns=(status.st_atime_ns, status.st_mtime_ns))
@@ -54,8 +61,23 @@ class Relocation:
             return self.in_text(str(destination))
         return link
 
+    def _in_yarn_map(self, content: bytes, origin: Path, folder: str) -> bytes:
+        """Plug'n'Play finds Yarn's global cache by paths that are relative to the project's `folder`."""
+
+        def move(location: re.Match[str]) -> str:
+            virtual, steps, rest = location.groups()
+            start = os.path.join(folder, ".yarn") if virtual else folder
+            package = Path(os.path.normpath(origin / start / ("../" * int(steps or 0)) / rest))
+            if package.is_relative_to(origin):
+                return location[0]
+            path = os.path.relpath(package, self._target / start) + "/"
+            return f"{virtual}/{path.count('../')}/{path.replace('../', '')}" if virtual else path
+
+        return os.fsencode(_YARN_LOCATION.sub(move, os.fsdecode(content)))
+
     def _write(self, source: BinaryIO, file: BinaryIO, size: int) -> None:
-        if size <= MAX_TEXT_BYTES:
+        is_small = size <= _SAMPLE_BYTES
+        if is_small or (size <= MAX_TEXT_BYTES and b"\0" not in os.pread(source.fileno(), _SAMPLE_BYTES, 0)):
             content = source.read()
             file.write(content if b"\0" in content else self._in_bytes(content))
             return
