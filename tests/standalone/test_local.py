@@ -223,6 +223,13 @@ def test_a_neighbour_is_found_and_a_tracked_link_does_not_lead_back(clone, local
     assert digest_of(clone) == before
 
 
+def test_make_repeats_only_what_depends_on_a_file_that_differs_from_the_clone(clone, local):
+    rules = "data: Makefile; false\ndist/cart.py: src/cart.py; cp $< $@\n"
+    (clone / "Makefile").write_text(f"test: data dist/cart.py; PYTHONPATH=dist {UNITTEST}\n{rules}")
+    sh(clone, "git add Makefile; git commit -m Make; touch data; mkdir dist; make dist/cart.py")
+    assert PROOF in local("--check", "make test").stdout
+
+
 def test_a_command_that_names_the_clone_runs_in_the_copy(clone, local):
     assert PROOF in local("--check", f"cd '{clone}' && touch trace && {UNITTEST}").stdout
     assert not (clone / "trace").exists()

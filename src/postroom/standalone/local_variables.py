@@ -13,7 +13,7 @@ from postroom.verify.environment.installed import Installed
 
 _NO_SYNCING = {
     "UV_NO_SYNC": "1",
-    "npm_config_verify_deps_before_run": "false",
+    "POETRY_VIRTUALENVS_CREATE": "false",  # poe hides the active environment when it asks Poetry for one
     "pnpm_config_verify_deps_before_run": "false",
 }
 _OF_GIT_HOOK = ("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_OBJECT_DIRECTORY", "GIT_PREFIX")
@@ -28,6 +28,8 @@ def variables_for_copy(installed: Installed, workspace: CopiedWorkspace) -> dict
     relocation = workspace.relocation
     variables = {name: relocation.in_text(value) for name, value in os.environ.items() if name not in _OF_GIT_HOOK}
     variables |= _NO_SYNCING | _separate_cargo_builds(installed.origin, workspace)
+    if any(path.endswith("pnpm-lock.yaml") for path in workspace.tracked):  # for pnpm 10; npm warns of it
+        variables["npm_config_verify_deps_before_run"] = "false"
     root = workspace.area.root
     if "VIRTUAL_ENV" not in variables:
         environment = relocation.in_text(_find_environment(installed))

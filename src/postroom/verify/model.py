@@ -29,7 +29,7 @@ class Measurement:
     escapes: dict[str, str] | None = None
     """Why each of some files may have run unseen. None if the report is not the hooks', so that nobody has looked."""
     old_copies: list[str] = field(default_factory=list)
-    """The files whose lines have run in a build or an installed copy that is older than the file."""
+    """The files whose lines have run in a build or an installed copy that is older than their checkout."""
     possible_old_copies: list[str] = field(default_factory=list)
     """Those of whose package the tests have loaded such a copy, which cannot be traced to single files."""
     ambiguous: list[str] = field(default_factory=list)

@@ -45,6 +45,7 @@ class CopiedWorkspace:
         self._refs = source.refs(*SHARED_REFS)
         self._mirror = Mirror(self._root, folder / "mirror.json")
         self._users_clone = clone
+        self._times = self._read_times()
         self._is_first_checkout = True
         self._is_untouched = False
         self.relocation = Relocation({clone, installed.origin}, self._root)
@@ -80,9 +81,12 @@ class CopiedWorkspace:
         if self._is_first_checkout:
             self._link_neighbours()
             written = list(tracked)
-            for path in written:  # no tool or hook must take an old build for newer than its sources
-                os.utime(f"{self._root}/{path}", follow_symlinks=False)
+        own_entries = self._listings.entries(self._own_commit)
         for path in written:
+            if path in self._times and tracked[path] == own_entries[path]:
+                os.utime(f"{self._root}/{path}", ns=self._times[path], follow_symlinks=False)
+            else:
+                os.utime(f"{self._root}/{path}", follow_symlinks=False)
             self._mirror.note(path, version_of(wanted, path))
         self._copy_all([path for path in missing if path not in tracked])
         self._mirror.seal()
@@ -123,6 +127,18 @@ class CopiedWorkspace:
 
     def begin_checks(self) -> None:
         self._is_untouched = False
+
+    def _read_times(self) -> dict[str, tuple[int, int]]:
+        """Return the times of the user's files, with which make repeats no more than it would in the clone.
+
+        Return none if everything has to be built again: another worktree's builds are of other sources, and Cargo's
+        may have the clone's path compiled in.
+        """
+        has_cargo = any(posixpath.basename(path) == "Cargo.toml" for path in self.tracked)
+        if has_cargo or self._installed.origin != self._users_clone:
+            return {}
+        statuses = UntrustedFolder(self._users_clone).stat_all(self.tracked)
+        return {path: (status.st_atime_ns, status.st_mtime_ns) for path, status in statuses.items()}
 
     def _list_tracked(self, commit: str) -> dict[str, TreeEntry]:
         """Leave out what is copied instead: submodules, and a worktree's links to its main clone's environment."""

@@ -72,8 +72,9 @@ function noteOnce(kind, file) {
   notes.add(kind + file);
 }
 
+/** A source's ctime is that of its checkout. */
 function isOlder(build, source) {
-  return watch.attempt(() => statSync(build).mtimeMs < statSync(source).mtimeMs);
+  return watch.attempt(() => statSync(build).mtimeMs < statSync(source).ctimeMs);
 }
 
 /** Returns the `name` and `folder` of the package that a path is in. */
