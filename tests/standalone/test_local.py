@@ -230,6 +230,16 @@ def test_make_repeats_only_what_depends_on_a_file_that_differs_from_the_clone(cl
     assert PROOF in local("--check", "make test").stdout
 
 
+def test_an_inner_project_with_its_own_environment_gets_its_own_command(clone, local):
+    inner = make_project(clone / "plugin")
+    make_environment(inner / ".venv", editable=inner / "src")
+    sh(inner, "cp src/cart.py test_cart.py .venv; git checkout .; rm -rf .git; touch requirements.txt")
+    sh(inner, "git add --all; git commit -m Plugin; mv .venv/cart.py src; mv .venv/test_cart.py .")
+    result = local()
+    assert PROOF in result.stdout, result.stderr
+    assert "plugin/.venv/bin/python3" in result.stderr
+
+
 def test_a_command_that_names_the_clone_runs_in_the_copy(clone, local):
     assert PROOF in local("--check", f"cd '{clone}' && touch trace && {UNITTEST}").stdout
     assert not (clone / "trace").exists()

@@ -1,18 +1,21 @@
 """Choose the commands of `postroom verify --local`. CI is not read."""
 
-import posixpath
 import re
 from collections.abc import Collection
 from dataclasses import replace
+from functools import cache, partial
 from pathlib import Path
 
 from postroom.core.checks import Check
+from postroom.git.generated import is_environment
 from postroom.onboarding.dialog import Dialog
 from postroom.standalone.model import CannotCheck
+from postroom.verify.inventory import parents
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
 
 _LAUNCHER = re.compile(r"(\.venv/bin/|uv run )python ")
+_NODE_LOCKS = ("package-lock.json", "pnpm-lock.yaml", "yarn.lock", "bun.lock")
 _TASK_RUNNERS = ("make ", "just ", ".venv/bin/tox ")
 """These often install before they test."""
 
@@ -32,16 +35,23 @@ def choose_recipe(written: Recipe, *, memory: Path, root: Path, changed: Collect
 
 
 def _find_plain_checks(root: Path, changed: Collection[str]) -> list[Check]:
-    """Return the root's test command, or else those of the outermost projects around the changed files."""
-    checks: list[Check] = []
-    directories = {""}
+    """Return the test command of each changed file's project: the outermost one, or an inner one that stands alone."""
+    find_command = cache(partial(_find_plain_command, root))
+    chosen = set()
     for path in changed:
-        directories.update(str(parent) for parent in Path(path).parents[:-1])
-    for directory in sorted(directories):
-        is_covered = any(f"{directory}/".startswith(posixpath.join(check.directory, "")) for check in checks)
-        if not is_covered and (command := _find_plain_command(root, directory)):
-            checks.append(Check(directory=directory, command=command))
-    return checks
+        project = None
+        for directory in ["", *sorted(parents([path]))]:
+            if (project is None or _is_installed_alone(root / directory)) and find_command(directory):
+                project = directory
+        if project is not None:
+            chosen.add(project)
+    return [Check(directory=directory, command=find_command(directory)) for directory in sorted(chosen)]
+
+
+def _is_installed_alone(folder: Path) -> bool:
+    """The members of a Node workspace have a `node_modules` too, but no lock file."""
+    has_lock = any((folder / name).exists() for name in _NODE_LOCKS)
+    return is_environment(folder / ".venv") or (has_lock and is_environment(folder / "node_modules"))
 
 
 def _find_plain_command(root: Path, directory: str) -> str:
