@@ -107,6 +107,15 @@ def test_the_first_line_is_measured_behind_the_wrapper_of_vitest(root):
     assert_lines(run_watched(root, VITEST.command, measure=["sign.js"]), root / "sign.js", {1: "partly"})
 
 
+def test_vitest_measures_although_a_test_mocks_the_module_loader(root):
+    write_fee(root, VITEST)
+    body = "import { vi } from 'vitest'; vi.mock('node:module'); it('resets', () => { vi.resetModules(); });"
+    write_project(root, {"test/mock.test.js": VITEST.test_file(body)})
+    watched = run_watched(root, VITEST.command, measure=["src/[fee].js"])
+    assert watched.code == 0
+    assert_lines(watched, root / "src/[fee].js", FEE_LINES)
+
+
 def test_each_project_of_vitest_is_measured_even_if_vite_compiles_every_module(root):
     write_fee(root, VITEST)
     projects = [

@@ -1,7 +1,9 @@
 // A coverage provider for Vitest, whose own ones are packages that a project may not have. Vitest kills its workers,
 // so they save their measurements after each test file.
-import { createRequire } from "node:module";
+import * as mockable from "node:module";
 
+// After `vi.resetModules()`, this file is loaded again with the test's mocks.
+const { createRequire } = process.getBuiltinModule?.("node:module") ?? mockable;
 const require = createRequire(import.meta.url);
 const v8 = require("./v8.cjs");
 const { attempt } = require("../watch.cjs");
