@@ -1,6 +1,8 @@
 """Choose the commands of `postroom verify --local`. CI is not read."""
 
 import re
+import shlex
+import shutil
 from collections.abc import Collection
 from dataclasses import replace
 from functools import cache, partial
@@ -60,8 +62,18 @@ def _find_plain_command(root: Path, directory: str) -> str:
     folder = root / directory
     if directory and not candidates.is_project(folder, root=root):
         return ""
+    if environment := _find_tox_environment(folder):
+        return shlex.join(["tox", "-e", environment])
     for commands in candidates.find(folder, root=root):
         if not commands.check.startswith(_TASK_RUNNERS):
             command = commands.check.replace("uv run pytest", "python3 -m pytest")
             return _LAUNCHER.sub("python3 ", command)
     return ""
+
+
+def _find_tox_environment(folder: Path) -> str:
+    """Return the name of the newest one, if only tox's environments have pytest."""
+    programs = list(folder.glob(".tox/*/bin/pytest"))
+    if not (programs and shutil.which("tox")) or shutil.which("pytest") or any(folder.glob("*/bin/pytest")):
+        return ""
+    return max(programs, key=lambda program: program.stat().st_mtime).parents[1].name
