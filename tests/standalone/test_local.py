@@ -11,8 +11,10 @@ import sys
 import pytest
 
 from cli.in_process import invoke
+from postroom.standalone.local_recipe import choose_recipe
 from postroom.verify.environment import installed
 from postroom.verify.environment.relocation import Relocation
+from postroom.verify.recipes.recipe import Recipe
 from requirements import require
 from runners.repositories import sh
 from verify.watching import node_projects
@@ -172,7 +174,7 @@ def test_a_proof_in_one_package_does_not_excuse_the_installed_copy_of_another(cl
     result = local("--check", UNITTEST)
     assert result.returncode == 3
     assert "rates/tax.py" in result.stderr
-    assert PROOF in local("--check", f"cp rates/*.py .venv/{PACKAGES}; {UNITTEST}").stdout
+    assert PROOF in local("--check", f"cp -p rates/*.py .venv/{PACKAGES}; {UNITTEST}").stdout
 
 
 def test_a_module_with_the_name_of_an_installed_one_is_no_copy(clone, local):
@@ -205,7 +207,7 @@ def test_a_test_of_the_source_does_not_excuse_another_of_its_old_build(web, loca
     (web / "source.test.js").write_text(test.format("./rate.js"))
     (web / "build.test.js").write_text(test.format("./dist/rate.js"))
     sh(web, f"sed -i s/5/7/ rate.js; {build}; cp rate.js dist/built-from")
-    assert local("--check", "node --test", folder=web).returncode == 3
+    assert local("--check", "node --test source.test.js && node --test build.test.js", folder=web).returncode == 3
     assert local("--check", f"cmp rate.js dist/built-from || {build}; node --test", folder=web).returncode == 0
 
 
@@ -238,6 +240,17 @@ def test_an_inner_project_with_its_own_environment_gets_its_own_command(clone, l
     result = local()
     assert PROOF in result.stdout, result.stderr
     assert "plugin/.venv/bin/python3" in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("elsewhere", "command"), [("none", "tox -e py311"), ("pytest", "PYTHONPATH=src python3 -m unittest")]
+)
+def test_tox_is_chosen_if_nothing_else_has_pytest(tmp_path, clone, monkeypatch, elsewhere, command):
+    sh(clone, f"mkdir -p .tox/py311/bin ../bin; touch .tox/py311/bin/pytest .venv/bin/{elsewhere}")
+    sh(tmp_path, "touch bin/tox; chmod +x bin/tox; ln -s $(command -v git) bin")
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"))
+    recipe = choose_recipe(Recipe([]), memory=tmp_path / "none", root=clone, changed=["src/cart.py"], dialog=None)
+    assert [check.command for check in recipe.checks] == [command]
 
 
 def test_a_command_that_names_the_clone_runs_in_the_copy(clone, local):

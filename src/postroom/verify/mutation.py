@@ -95,6 +95,11 @@ def failing_line(path: str, content: bytes) -> bytes:
     return _with_last_line(content, _LINES[PurePosixPath(path).suffix])
 
 
+def harmless_line(path: str, content: bytes) -> bytes:
+    """Return the content of a Python file or a script with a comment as its last line."""
+    return _with_last_line(content, "# Edited." if path.endswith(".py") else "// Edited.")
+
+
 def can_add_test(path: str) -> bool:
     return path.endswith((".py", *_SCRIPTS.split()))
 
@@ -130,6 +135,6 @@ def _with_last_line(content: bytes, line: str) -> bytes:
     if line.startswith("throw") and re.search(rb"(?m);\r?$", code):
         line += ";"
     if code:
-        is_after_block = line.startswith(("raise", "class")) and code.rpartition(b"\n")[2][:1].isspace()
+        is_after_block = line.startswith(("raise", "class", "#")) and code.rpartition(b"\n")[2][:1].isspace()
         code += b"\n\n\n" if is_after_block else b"\n\n"
     return code + line.encode() + b"\n"

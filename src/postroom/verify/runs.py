@@ -24,6 +24,7 @@ class Tree(StrEnum):
     WITHOUT_FIX = "the code without the fix (new tests should fail)"
     CONTROL = "the change, with only the changed test files"
     BROKEN = "deliberately broken code"
+    COMMENTED = "the change, with a comment added"
 
 
 REASONS = {
@@ -38,6 +39,7 @@ REASONS = {
     Tree.WITHOUT_FIX: "to see whether the new tests need the fix",
     Tree.CONTROL: "to rule out that they have failed only for lack of the other tests",
     Tree.BROKEN: "to see whether the checks can fail at all",
+    Tree.COMMENTED: "to see whether the command renews the builds and copies that the tests load",
 }
 
 
@@ -53,6 +55,8 @@ class Run:
     """By file, the offsets at which code is inserted, and that code."""
     broken: Sequence[str] = ()
     """The files that fail as soon as they are loaded."""
+    commented: Sequence[str] = ()
+    """The files that end with a new comment."""
 
 
 class FinishedRun(NamedTuple):

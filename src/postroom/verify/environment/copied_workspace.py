@@ -74,6 +74,8 @@ class CopiedWorkspace:
         tracked = self._list_tracked(commit)
         wanted = self._list_wanted(tracked)
         missing = self._mirror.prune(wanted)
+        # These come first, since the hooks take what is written after the sources for a new build.
+        self._copy_all([path for path in missing if path not in tracked])
         written = [path for path in missing if path in tracked]
         self._check_out(commit, written)
         for path in written:
@@ -88,7 +90,6 @@ class CopiedWorkspace:
             else:
                 os.utime(f"{self._root}/{path}", follow_symlinks=False)
             self._mirror.note(path, version_of(wanted, path))
-        self._copy_all([path for path in missing if path not in tracked])
         self._mirror.seal()
         self._is_first_checkout = False
         self._is_untouched = True

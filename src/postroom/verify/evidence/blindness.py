@@ -54,7 +54,7 @@ def find(seen: Observations) -> str:
     if seen.failed or not (is_doubted and _only_sources([*facts.changes.files, *facts.changes.code], facts)):
         return ""
     if paths := suspect_old_copies(seen).list_unchecked():
-        return f"the tests may run an old build or an installed copy: breaking {some_of(paths)} does not reach them"
+        return f"tests may run an old build or an installed copy: an edit of {some_of(paths)} does not reach them"
     for name in seen.suites:
         result = seen.latest.get((Tree.BROKEN, name))
         if result and is_worse(result, seen.head.results[name]):

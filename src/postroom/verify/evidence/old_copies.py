@@ -11,7 +11,7 @@ from postroom.verify.runs import Run, Tree
 
 
 class OldCopies:
-    """Suspects some changed files from what the hooks have seen, and settles that by breaking them."""
+    """Suspects some changed files from what the hooks have seen, and settles that by editing them."""
 
     def __init__(self, seen: Observations, changed_sources: Sequence[str]) -> None:
         self._seen = seen
@@ -34,8 +34,11 @@ class OldCopies:
         """Those that no test runner compiles by itself, such as an extension of a Python package."""
 
     def list_runs(self) -> Iterator[Run]:
-        """Break each group of suspects, until one check notices."""
+        """Edit the files whose copies the hooks can follow. Break each other group, until one check notices."""
         head = self._seen.head
+        if self._certain:  # broken code could end the command before the tests that load the copy
+            only = head.with_prerequisites(self._seen.suites, list(head.results))
+            yield Run(Tree.COMMENTED, dict.fromkeys(only, ()), commented=sorted(self._certain))
         for suspects in self._list_groups():
             for name in self._seen.suites:
                 if not self._is_noticed(suspects):
@@ -44,13 +47,10 @@ class OldCopies:
 
     def list_unchecked(self) -> list[str]:
         """Return the suspects whose change has not been shown to reach the tests."""
-        unchecked = set()
+        unchecked = self._certain - self._list_renewed()
         for suspects in self._list_groups():
             if not self._is_noticed(suspects):
                 unchecked.update(suspects)
-            for _, result in self._list_results(suspects):
-                if result.coverage:  # other tests than those that noticed may still load the copy
-                    unchecked.update(result.coverage.old_copies)
         return sorted(unchecked)
 
     def list_unsettled(self) -> list[str]:
@@ -62,17 +62,31 @@ class OldCopies:
 
     def _list_groups(self) -> list[list[str]]:
         """A command that renews one kind of copy says nothing about another."""
-        groups = [self._certain, self._possible - self._seen.run_files, self._unobserved, self._compiled]
+        groups = [self._possible - self._seen.run_files, self._unobserved, self._compiled]
         return [sorted(group) for group in groups if group]
+
+    def _list_renewed(self) -> set[str]:
+        """Return the files that have run after their edit, and of which no test has loaded an old copy."""
+        run_files: set[str] = set()
+        stale: set[str] = set()
+        for name in self._seen.suites:
+            result = self._seen.latest.get((Tree.COMMENTED, name))
+            if not (result and is_as_good(result, self._seen.head.results[name])):
+                return set()
+            if measurement := result.coverage:
+                run_files.update(path for path, lines in measurement.run.items() if lines)
+                stale.update(measurement.old_copies)
+                # The hook for Python is sure only of a copy that equals its source.
+                stale.update(path for path in measurement.possible_old_copies if path.endswith(".py"))
+        return run_files - stale
 
     def _is_noticed(self, suspects: Sequence[str]) -> bool:
         usual = self._seen.head.results
-        return any(is_worse(result, usual[name]) for name, result in self._list_results(suspects))
-
-    def _list_results(self, suspects: Sequence[str]) -> Iterator[tuple[str, CheckResult]]:
         for run, results, _ in self._seen.history:
-            if run.broken == suspects:
-                yield from ((name, results[name]) for name in self._seen.suites if name in results)
+            suites = results.keys() & self._seen.suites
+            if run.broken == suspects and any(is_worse(results[name], usual[name]) for name in suites):
+                return True
+        return False
 
 
 def is_worse(result: CheckResult, usual: CheckResult) -> bool:

@@ -20,7 +20,7 @@ from postroom.verify.execution.executor import FULL_DISK
 from postroom.verify.execution.hangs import hang_limit_s
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import CheckResult, Verification
-from postroom.verify.mutation import failing_line
+from postroom.verify.mutation import failing_line, harmless_line
 from postroom.verify.runs import FinishedRun, Run, Tree
 
 
@@ -71,9 +71,6 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
     if run.tree is Tree.CONTROL:
         return verifier.verify_twice(commit, name=run.tree, only=run.only).results
 
-    if run.tree is Tree.BROKEN and facts.doubt == "installed":  # the hooks tell whether any test still loads a copy
-        sources = [source for source in facts.sources if source.path in run.broken]
-        verifier = replace(verifier, instruments=list_instruments(verifier, commit, sources), keeps_going=run.only)
     if run.tree is Tree.BROKEN:  # the exit code is what this is about
         return verifier.verify(commit, name=run.tree, only=run.only).results
 
@@ -84,6 +81,8 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
         wanted = list_measurable(facts.sources)
         result, _ = measure_check(verifier, check, commit, wanted=wanted, test_files=run.only[check.name])
         return {check.name: result}
+    if run.tree is Tree.COMMENTED:
+        verifier = replace(verifier, instruments=list_instruments(verifier, commit, facts.sources))
     if run.tree in (Tree.WITHOUT_FIX, Tree.OLD_TESTS):
         usual_s = max(results[name].command.duration_s for name in run.only)
         limit_s = hang_limit_s(usual_s, may_build_more=not facts.head.is_clean)
@@ -111,6 +110,8 @@ def _commit_for(run: Run, facts: Facts) -> str:
             return commit_edited(changes.git, changes.head, list(run.crashes), plant)
         case Tree.BROKEN:
             return commit_edited(changes.git, changes.head, run.broken, break_code)
+        case Tree.COMMENTED:
+            return commit_edited(changes.git, changes.head, run.commented, harmless_line)
     return changes.head
 
 

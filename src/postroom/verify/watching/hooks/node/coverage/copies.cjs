@@ -74,7 +74,7 @@ function noteOnce(kind, file) {
 
 /** A source's ctime is that of its checkout. */
 function isOlder(build, source) {
-  return watch.attempt(() => statSync(build).mtimeMs < statSync(source).ctimeMs);
+  return watch.attempt(() => statSync(build).ctimeMs <= statSync(source).ctimeMs);
 }
 
 /** Returns the `name` and `folder` of the package that a path is in. */

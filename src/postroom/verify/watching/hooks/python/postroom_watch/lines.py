@@ -103,7 +103,7 @@ def _is_old_copy(file: str, source: str) -> bool:
     try:
         if is_installed and os.path.exists(source[: -len(ending)] + "__init__.py"):
             return False
-        return posix.stat(file).st_mtime < posix.stat(source).st_ctime  # that is the time of its checkout
+        return posix.stat(file).st_ctime <= posix.stat(source).st_ctime  # that is the time of its checkout
     except OSError:
         return False
 
