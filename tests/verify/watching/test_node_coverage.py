@@ -93,6 +93,19 @@ def test_typescript_is_measured_in_its_own_lines(root, runner, command):
     assert_lines(run_watched(root, command, measure=["fee.ts"]), root / "fee.ts", TYPED_FEE_LINES)
 
 
+def test_jest_is_measured_behind_a_compiler_that_gives_its_source_map_as_text(root):
+    options = "{ loader: 'ts', format: 'cjs', sourcemap: 'external', sourcefile }"
+    files = {
+        "fee.ts": TYPED_FEE,
+        "test/fee.test.js": "const { fee } = require('../fee.ts'); it('x', () => { fee(5); fee(50); });",
+        "compile.js": f"exports.process = (code, sourcefile) => require('esbuild').transformSync(code, {options});",
+        "jest.config.json": json.dumps({"transform": {"ts$": "./compile.js"}}),
+    }
+    write_project(root, files)
+    lines = run_watched(root, JEST.command, measure=["fee.ts"]).lines(root / "fee.ts")
+    assert lines.items() >= TYPED_FEE_LINES.items()
+
+
 def test_a_build_is_measured_in_the_lines_of_its_source(root):
     test = NODE.test_file("const { fee } = require('../dist/fee.js'); it('x', () => { fee(5); fee(50); });")
     write_project(root, {"fee.ts": TYPED_FEE, "test/fee.test.js": test})

@@ -4,6 +4,7 @@
 const watch = require("../watch.cjs");
 const escapes = require("./escapes.cjs");
 const parts = require("./parts.cjs");
+const sourceMap = require("./source-map.cjs");
 
 /** Saves the measured files of the report that `read` returns. */
 function save(read) {
@@ -27,7 +28,21 @@ function pointsOf(file, coverage) {
     // The branches of an `if` are statements too, and Istanbul puts them at the place of the `if` itself.
     if (branch.type !== "if") branch.locations.forEach((location, index) => add(location, coverage.b[id][index]));
   }
-  return points;
+  return coverage.inputSourceMap?.[0] ? mapBack(points, coverage.inputSourceMap) : points;
+}
+
+/** Jest spreads a map that it gets as text, as from SWC, into its characters, and reports the compiled positions. */
+function mapBack(points, characters) {
+  const { sources, mappings } = JSON.parse(Object.values(characters).join(""));
+  const byLine = [];
+  for (const segment of sourceMap.segments({ files: sources, mappings })) {
+    byLine[segment.generatedLine] = byLine[segment.generatedLine] || [];
+    byLine[segment.generatedLine].push(segment);
+  }
+  return points.flatMap((point) => {
+    const original = (byLine[point.line - 1] || []).filter((segment) => segment.generatedColumn <= point.column).pop();
+    return original ? [{ ...point, line: original.line + 1, column: original.column }] : [];
+  });
 }
 
 module.exports = { save };
