@@ -212,10 +212,12 @@ def test_a_test_of_the_source_does_not_excuse_another_of_its_old_build(web, loca
 
 
 @pytest.mark.parametrize(("loaded", "exit_code"), [("./rate.js", 0), ("./dist/rate.js", 3)])
-def test_a_build_counts_only_if_jest_loads_it(web, local, loaded, exit_code):
-    (web / "rate.test.js").write_text(f"test('loads', () => {{ require('{loaded}') }})\n")
+@pytest.mark.parametrize("runner", ["jest", "vitest run --globals --coverage"])
+def test_a_build_counts_only_if_the_tests_load_it(web, local, runner, loaded, exit_code):
+    load = "require" if runner == "jest" else "await import"
+    (web / "rate.test.js").write_text(f"test('loads', async () => {{ {load}('{loaded}') }})\n")
     sh(web, "mkdir dist; cp rate.js dist; echo 'exports.untested = () => 1' > tax.js")
-    assert local("--check", "node_modules/.bin/jest", folder=web).returncode == exit_code
+    assert local("--check", f"node_modules/.bin/{runner}", folder=web).returncode == exit_code
 
 
 def test_a_neighbour_is_found_and_a_tracked_link_does_not_lead_back(clone, local):

@@ -133,8 +133,8 @@ function finish(vitest, record, run) {
   const errors = vitest.config.dangerouslyIgnoreUnhandledErrors ? [] : vitest.state.getUnhandledErrors();
   for (const error of errors) record.add({ name: "Unhandled error", outcome: "error", error });
   if (run.coverageReport && files.length) {
-    require("./coverage/istanbul.cjs").save(() => JSON.parse(readFileSync(run.coverageReport)));
-    require("./coverage/copies.cjs").noteExisting();
+    const runFiles = require("./coverage/istanbul.cjs").save(() => JSON.parse(readFileSync(run.coverageReport)));
+    require("./coverage/copies.cjs").noteExisting(runFiles);
   }
   const hasAllFiles = files.length >= run.fileCount || Boolean(vitest.config.shard && !errors.length);
   const hasThreshold = run.coverageReport && hasCoverageThreshold(vitest.config.coverage);

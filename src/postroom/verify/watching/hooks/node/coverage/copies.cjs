@@ -24,13 +24,13 @@ function isBuild(file) {
 }
 
 /** Any measured script may be part of a build, and most likely of one in its own package. */
-function noteBuilds(files) {
+function noteBuilds(files, isUntested = () => false) {
   const builds = files.filter(isBuild);
   if (!builds.length) return;
   for (const file of watch.measuredScripts()) {
     noteOnce("copy", file);
     const ownBuilds = builds.filter((build) => packageOf(build).folder === packageOf(file).folder);
-    if (ownBuilds.some((build) => isOlder(build, file))) noteOnce("maybe-old", file);
+    if (!isUntested(file) && ownBuilds.some((build) => isOlder(build, file))) noteOnce("maybe-old", file);
   }
 }
 
@@ -89,9 +89,10 @@ function packageOf(entry) {
 }
 
 /** For a runner that does not tell what it has loaded, each copy in the checkout counts. */
-function noteExisting() {
+function noteExisting(runFiles) {
   const { root } = watch.request();
-  noteBuilds(listFiles(root));
+  const runFromSource = new Set(runFiles.filter((file) => !isBuild(file)).map((file) => packageOf(file).folder));
+  noteBuilds(listFiles(root), (file) => !runFiles.includes(file) && runFromSource.has(packageOf(file).folder));
   noteInstalled((folder) => existsSync(root + folder) && watch.realPath(root + folder).includes("/node_modules/"));
 }
 

@@ -6,15 +6,17 @@ const escapes = require("./escapes.cjs");
 const parts = require("./parts.cjs");
 const sourceMap = require("./source-map.cjs");
 
-/** Saves the measured files of the report that `read` returns. */
+/** Saves the measured files of the report that `read` returns. Returns all files in it that have run. */
 function save(read) {
   try {
     const report = read();
     const files = watch.request().measure.filter((file) => report[file]);
     parts.save(files.flatMap((file) => pointsOf(file, report[file].data || report[file])));
     for (const file of watch.measuredScripts()) if (!report[file]) escapes.note("unmeasured", file);
+    return Object.keys(report).filter((file) => Object.values((report[file].data || report[file]).s).some(Boolean));
   } catch {
     parts.saveProblem("the test runner reported no coverage");
+    return [];
   }
 }
 
