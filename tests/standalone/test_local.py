@@ -255,6 +255,14 @@ def test_tox_is_chosen_if_nothing_else_has_pytest(tmp_path, clone, monkeypatch, 
     assert [check.command for check in recipe.checks] == [command]
 
 
+def test_a_sparse_checkout_needs_no_content_of_its_other_files(clone, local):
+    sh(clone, "mkdir art; echo large > art/logo.gif; git add art; git commit -m Logo; git sparse-checkout set src")
+    blob = sh(clone, "git rev-parse HEAD:art/logo.gif")
+    (clone / ".git/objects" / blob[:2] / blob[2:]).unlink()
+    result = local()
+    assert PROOF in result.stdout, result.stderr
+
+
 def test_a_command_that_names_the_clone_runs_in_the_copy(clone, local):
     assert PROOF in local("--check", f"cd '{clone}' && touch trace && {UNITTEST}").stdout
     assert not (clone / "trace").exists()

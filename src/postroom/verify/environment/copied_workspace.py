@@ -102,7 +102,7 @@ class CopiedWorkspace:
     def end_checks(self, *, keep_edits: bool) -> list[str]:
         statuses = self._files.stat_all(self.tracked)
         intact = {path for path, status in statuses.items() if self._mirror.is_intact(path, status)}
-        return sorted(set(self.tracked) - intact)
+        return sorted(set(self.tracked) - intact - self._installed.not_checked_out)
 
     def renew(self) -> bool:
         """The user's files are the only source, so another try would end in the same way."""
@@ -145,6 +145,8 @@ class CopiedWorkspace:
         """Leave out what is copied instead: submodules, and a worktree's links to its main clone's environment."""
         tracked = {}
         for path, entry in self._listings.entries(commit).items():
+            if path in self._installed.not_checked_out:
+                continue
             if entry.is_file or not (entry.is_submodule or path in self._installed.tops):
                 tracked[path] = entry
         return tracked

@@ -31,6 +31,8 @@ class Installed:
     """The outermost files and folders, each with the clone that has it."""
     left_out: list[str] = field(default_factory=list)
     """Each path with its reason."""
+    not_checked_out: set[str] = field(default_factory=set)
+    """The tracked files that a sparse checkout leaves out. A partial clone does not even have their content."""
 
     def origin_of(self, path: str) -> Path:
         while path not in self.tops:
@@ -92,6 +94,8 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
     own = [*_list_ignored(work_tree), *submodules]
     origins = dict.fromkeys(own, clone.folder)
     installed = Installed(clone.folder)
+    skipped = [entry[2:] for entry in work_tree.records("ls-files", "-t") if entry.startswith("S ")]
+    installed.not_checked_out = {path for path in skipped if not os.path.lexists(clone.folder / path)}
     is_worktree = clone.main_folder != clone.folder and (clone.main_folder / ".git").is_dir()
     if is_worktree and not any(is_environment(clone.folder / path) for path in own):
         installed.origin = clone.main_folder
