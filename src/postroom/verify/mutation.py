@@ -57,8 +57,10 @@ def is_in_source_folder(path: str) -> bool:
 
 def can_print_marker(sources: Sequence[str]) -> bool:
     """Return whether most of the files still run when they are broken. The others do not compile."""
-    runnable = [path for path in sources if not is_compiled(path)]
-    return len(runnable) >= len(sources) / 2
+    # An extension's headers and Cython files must not outnumber the Python code that the tests import.
+    counted = [path for path in sources if not path.endswith((".h", ".hpp", ".pyx"))] or sources
+    runnable = [path for path in counted if not is_compiled(path)]
+    return len(runnable) >= len(counted) / 2
 
 
 def is_compiled(source: str) -> bool:
