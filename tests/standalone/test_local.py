@@ -263,6 +263,15 @@ def test_a_sparse_checkout_needs_no_content_of_its_other_files(clone, local):
     assert PROOF in result.stdout, result.stderr
 
 
+def test_an_old_build_that_cannot_be_ruled_out_fails_a_strict_check(web, local):
+    test = "require('node:test')('is seven', () => require('assert').equal(require('./rate.js')(), 7))\n"
+    (web / "rate.test.js").write_text(f"require('./dist/rate.js')\n{test}")
+    sh(web, "mkdir dist; cp rate.js dist; sed -i s/5/7/ rate.js")
+    result = local("--strict", "--check", "node --test", folder=web)
+    assert "⚠️ Some tests may have run an old build" in result.stdout
+    assert result.returncode == 1
+
+
 def test_a_command_that_names_the_clone_runs_in_the_copy(clone, local):
     assert PROOF in local("--check", f"cd '{clone}' && touch trace && {UNITTEST}").stdout
     assert not (clone / "trace").exists()

@@ -42,7 +42,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "installed_environment": ("note", "The checks ran with your installed environment"),
     "installed_may_be_old": ("note", "Nothing was installed for the changed {paths}"),
     "build_may_be_old": (
-        "note",
+        "warning",
         "Some tests may have run an old build or an installed copy of {paths}; to rule that out, build or install it "
         "in the test command",
     ),
