@@ -2,8 +2,8 @@
 
 import pytest
 
-from postroom.runners.supervision.inspection import advise
 from postroom.verify.evidence.expectations import find_lost_expectations
+from postroom.verify.reporting.advice import advise
 from verify.cart import FIX, check_change, kinds, lines
 
 PY = ("test_a.py", "def test_a():\n    {}\n")

@@ -41,7 +41,7 @@ def locate(paths: Sequence[str], directory: str | Path = ".", repository: str | 
         if not typed.strip() or "\0" in typed:
             raise Invalid(f"{typed!r} is not a path", field="paths")
         path = Path(os.path.realpath(Path(os.path.expanduser(directory), os.path.expanduser(typed.strip()))))
-        root = _find_root(path)
+        root = find_root(path)
         roots[root] = typed
         relative.append(f"{path.relative_to(root)}{'/' if typed.strip().endswith('/') or os.path.isdir(path) else ''}")
     names = {repository_name(root): typed for root, typed in roots.items()}
@@ -53,7 +53,7 @@ def locate(paths: Sequence[str], directory: str | Path = ".", repository: str | 
 
 def find_repository(directory: str, *, or_folder: bool) -> str:
     """Return the name of the repository that a folder is in. Outside git it is the folder's own, or empty."""
-    root = _find_root(Path(directory))
+    root = find_root(Path(directory))
     if os.path.exists(root / ".git"):
         return repository_name(root)
     return f"{machine_id()}{directory}" if or_folder else ""
@@ -92,7 +92,7 @@ def check_directory(directory: str) -> str:
     return "/".join(path.parts)
 
 
-def _find_root(path: Path) -> Path:
+def find_root(path: Path) -> Path:
     """Return the nearest checkout. Files outside git belong to the file system's root."""
     return next((folder for folder in (path, *path.parents) if os.path.exists(folder / ".git")), Path("/"))
 

@@ -4,7 +4,7 @@ import fcntl
 import os
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from itertools import chain
 from pathlib import Path
@@ -40,15 +40,27 @@ def locked(path: Path, *, timeout_s: float = TIMEOUT_S, shared: bool = False) ->
 
 
 @contextmanager
-def take_turn(path: Path, *, on_wait: Callable[[], None]) -> Iterator[None]:
-    """Hold a lock that another process may keep for as long as its tests take."""
+def take_turn(paths: Sequence[Path], *, while_waiting: Callable[[], None]) -> Iterator[None]:
+    """Hold the first of these locks that becomes free. Other processes may keep them for as long as their tests take.
+
+    `while_waiting` is called again and again, and may raise to give up.
+    """
+    deadline = time.monotonic() + MAX_TURN_WAIT_S
     with ExitStack() as stack:
-        try:
-            stack.enter_context(locked(path, timeout_s=0))
-        except Busy:
-            on_wait()
-            stack.enter_context(locked(path, timeout_s=MAX_TURN_WAIT_S))
+        while not any(_try_lock(path, stack) for path in paths):
+            if time.monotonic() > deadline:
+                raise Busy(f"another run still holds the lock on {paths[0]}")
+            while_waiting()
+            time.sleep(0.02)
         yield
+
+
+def _try_lock(path: Path, stack: ExitStack) -> bool:
+    try:
+        stack.enter_context(locked(path, timeout_s=-1))
+    except Busy:
+        return False
+    return True
 
 
 def delete(path: Path) -> None:

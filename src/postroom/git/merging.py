@@ -22,10 +22,11 @@ class MergeConflict(GitError):
         super().__init__(f"the merge has conflicts in {names or 'renamed folders'}")
 
 
-def merge_commit(git: Repository, base: str, head: str) -> str:
+def merge_commit(git: Repository, base: str, head: str, *, prefers_base: bool = False) -> str:
     """Return `head` if it contains `base`, and otherwise their merge. Both are given by id. Raise MergeConflict.
 
-    The repository gains only objects, and the same two commits always give the same merge commit.
+    The repository gains only objects, and the same two commits always give the same merge commit. With `prefers_base`,
+    conflicting lines are taken from `base`.
     """
     if git.contains(head, base):
         return head
@@ -37,7 +38,8 @@ def merge_commit(git: Repository, base: str, head: str) -> str:
         scratch = _scratch_repository(git, Path(folder))
         scratch("read-tree", base)
         try:
-            scratch("merge-recursive", *forks, "--", base, head)  # `merge-tree --write-tree` needs git 2.38
+            options = ["--ours"] if prefers_base else []
+            scratch("merge-recursive", *options, *forks, "--", base, head)  # `merge-tree` needs git 2.38
         except GitError as error:
             entries = scratch.records("ls-files", "--unmerged")
             if not entries and error.exit_code != 1:

@@ -5,6 +5,8 @@ from typing import NamedTuple
 from postroom.git.repository import Git
 
 DIFF_TIMEOUT_S = 20.0
+MAX_SHOWN_BYTES = 256 * 1024
+"""How much of a diff a page shows."""
 
 
 class Diff(NamedTuple):

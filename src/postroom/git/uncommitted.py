@@ -15,6 +15,10 @@ from postroom.git.generated import is_environment
 from postroom.git.repository import GitError, Repository
 
 
+class UnresolvedConflicts(GitError):
+    """A merge or rebase has left conflicts in the working tree."""
+
+
 class Uncommitted(NamedTuple):
     """The working tree as a commit."""
 
@@ -37,7 +41,9 @@ def commit_work(git: Repository, *, head: str, base: str, private: Sequence[str]
     if not entries:
         return Uncommitted(head)
     if any(entry.startswith("u ") for entry in entries):
-        raise GitError("the working tree has unresolved conflicts; resolve them, and run `git add` on those files")
+        raise UnresolvedConflicts(
+            "the working tree has unresolved conflicts; resolve them, and run `git add` on those files"
+        )
     untracked = [entry[2:] for entry in entries if entry.startswith("? ")]
     # Claude Code's sandbox mounts /dev/null at names such as `.bashrc`, which git takes for files and cannot add.
     untracked = [path for path in untracked if not (git.folder / path).is_char_device()]

@@ -4,7 +4,7 @@ import os
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
 
 from postroom.detect.journal import recipes_folder
@@ -230,7 +230,8 @@ class BranchCheck:
         folder = recipes_folder(self._config)
         data.mkdir(0o700, parents=True, exist_ok=True)
         folder.mkdir(parents=True, exist_ok=True)
-        with take_turn(folder, on_wait=lambda: self.dialog.say("Waiting for another `postroom verify` in this clone.")):
+        say_once = cache(lambda: self.dialog.say("Waiting for another `postroom verify` in this clone."))
+        with take_turn([folder], while_waiting=say_once):
             is_first_call = not self._transcript.file.exists()
             if is_first_call and self.options.ref is None and self.options.setup != "":
                 self.dialog.say("This installs the project anew. To use what this clone has, add --local.")

@@ -1,13 +1,14 @@
-"""Where `postroom verify --local` keeps its copy of a clone. That may hold secrets, so only the user can read it."""
+"""Where a local check keeps its copy of a clone. That may hold secrets, so only the user can read it."""
 
 import os
 import stat
 import tempfile
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 
+from postroom.core.repository import repository_name
 from postroom.git import places
 from postroom.git.files import delete, locked, take_turn
 from postroom.standalone.model import CannotCheck
@@ -15,15 +16,29 @@ from postroom.verify.execution.executor import FULL_DISK
 from postroom.verify.results import digest
 
 KEEP_S = 7 * 86_400
+_LOCKS = ".locks"
 
 
 @contextmanager
-def lock_local_folder(data: Path, clone: Path, *, on_wait: Callable[[], None]) -> Iterator[Path]:
-    """Yield the folder of a clone or worktree, as soon as no other call uses it."""
+def lock_local_folder(
+    data: Path, clone: Path, *, while_waiting: Callable[[], None], at_once: int | None = None
+) -> Iterator[Path]:
+    """Yield the folder of a clone or worktree, as soon as it is its turn. `while_waiting` may raise to give up.
+
+    The checks of one repository take turns, since they may share ports and databases. Of those that give `at_once`,
+    only that many run on the machine.
+    """
     root = _choose_root(data, clone)
     folder = root / digest(str(clone))[:8]
-    folder.mkdir(0o700, exist_ok=True)
-    with take_turn(folder, on_wait=on_wait):
+    repository = root / _LOCKS / digest(repository_name(clone))[:16]
+    slots = [root / _LOCKS / f"slot-{number}" for number in range(at_once or 0)]
+    for path in (folder, repository, *slots):
+        path.mkdir(0o700, parents=True, exist_ok=True)
+    with (
+        take_turn([repository], while_waiting=while_waiting),
+        take_turn(slots, while_waiting=while_waiting) if slots else nullcontext(),
+        take_turn([folder], while_waiting=while_waiting),
+    ):
         folder.touch()
         try:
             yield folder
@@ -57,7 +72,7 @@ def _choose_root(data: Path, clone: Path) -> Path:
 
 def _empty_unused(root: Path) -> None:
     """The folders themselves stay, since a call may be waiting for the lock on one."""
-    for folder in root.iterdir():
+    for folder in root.glob("[!.]*"):
         with suppress(OSError), locked(folder, timeout_s=0):
             if folder.stat().st_mtime < time.time() - KEEP_S:
                 _empty(folder)

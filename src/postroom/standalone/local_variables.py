@@ -3,13 +3,14 @@
 import json
 import os
 import subprocess
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.sandbox import toolchain
+from postroom.sandbox import own_code, toolchain
 from postroom.verify.environment.copied_workspace import CopiedWorkspace
 from postroom.verify.environment.installed import Installed
+from postroom.verify.environment.relocation import Relocation
 
 _NO_SYNCING = {
     "UV_NO_SYNC": "1",
@@ -32,7 +33,7 @@ def variables_for_copy(installed: Installed, workspace: CopiedWorkspace) -> dict
         variables["npm_config_verify_deps_before_run"] = "false"
     root = workspace.area.root
     if "VIRTUAL_ENV" not in variables:
-        environment = relocation.in_text(_find_environment(installed))
+        environment = relocation.in_text(_find_environment(installed.origin, installed.versions.get("", ())))
         if environment:
             variables |= {"VIRTUAL_ENV": environment, "PATH": f"{environment}/bin:{variables.get('PATH', '')}"}
     if not Path(variables.get("VIRTUAL_ENV", "")).is_relative_to(root):
@@ -54,10 +55,23 @@ def find_redirected_installs(variables: Mapping[str, str], root: Path) -> list[P
     return sorted(files)
 
 
-def _find_environment(installed: Installed) -> str:
-    """Return the folder of a Python environment that is not activated, or else ""."""
-    clone = installed.origin
-    candidates = [os.environ.get("UV_PROJECT_ENVIRONMENT", ".venv"), *sorted(installed.versions.get("", ()))]
+def variables_for_worktree(variables: Mapping[str, str], *, clone: Path, worktree: Path) -> dict[str, str]:
+    """Return the variables with which commands use a worktree's code and environment, and not its clone's."""
+    relocation = Relocation({clone}, worktree)
+    moved = {
+        name: value if name.startswith("POSTROOM_") else relocation.in_text(value) for name, value in variables.items()
+    }
+    environment = moved.get("VIRTUAL_ENV") or relocation.in_text(_find_environment(clone, os.listdir(clone)))
+    if Path(environment).is_relative_to(worktree):
+        return moved
+    if environment and "VIRTUAL_ENV" not in moved:
+        moved |= {"VIRTUAL_ENV": environment, "PATH": f"{environment}/bin:{moved.get('PATH', '')}"}
+    return own_code.redirect(moved, clone=clone, workspace=worktree)  # an editable install outside names the clone
+
+
+def _find_environment(clone: Path, names: Iterable[str]) -> str:
+    """Return the folder of a Python environment that is not activated, or else "". `names` are the clone's entries."""
+    candidates = [os.environ.get("UV_PROJECT_ENVIRONMENT", ".venv"), *sorted(names)]
     if (clone / ".venv").is_file():  # Pipenv writes the environment's path there
         candidates.append((clone / ".venv").read_text(errors="replace").strip())
     for candidate in candidates:

@@ -34,10 +34,10 @@ def find_revisions(
             revisions = pulls.fetch_pull(git, options.ref, base=base, warn=dialog.warn)
     elif options.ref is not None:
         head = _resolve(git, options.ref)
-        base = base or _default_base(git, runner_base)
+        base = base or find_default_base(git, runner_base)
         revisions = Revisions(head, options.ref, base, subject=_full_name(git, options.ref) or head)
     else:
-        revisions = _working_tree(git, base or _default_base(git, runner_base), private, dialog)
+        revisions = _working_tree(git, base or find_default_base(git, runner_base), private, dialog)
     if options.local:  # what is installed may not fit the base's newer commits
         fork = git.query("merge-base", revisions.base.commit, revisions.head) or revisions.base.commit
         revisions = revisions._replace(base=revisions.base._replace(commit=fork))
@@ -60,7 +60,7 @@ def _full_name(git: Repository, ref: str) -> str:
     return name if name.startswith("refs/") else ""
 
 
-def _default_base(git: Repository, runner_base: str | None) -> Base:
+def find_default_base(git: Repository, runner_base: str | None) -> Base:
     if runner_base:
         return Base(_resolve(git, runner_base), runner_base)
     tracking = f"refs/remotes/{pulls.main_remote(git)}"

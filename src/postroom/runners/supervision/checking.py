@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from postroom.git.files import delete
 from postroom.runners.job import Job
-from postroom.runners.supervision.inspection import advise
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.placement import RunPlacement
 from postroom.runners.supervision.step_types import Verified
@@ -19,6 +18,7 @@ from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
 from postroom.verify.plan.alongside import gathering_alongside
+from postroom.verify.reporting.advice import advise
 
 SHOWN_IGNORED = 20
 

@@ -9,26 +9,11 @@ from postroom.runners.job import Job
 from postroom.runners.supervision.journal import Journal
 from postroom.runners.workspaces.leaks import Search
 from postroom.verify.evidence.model import Finding, title_of
+from postroom.verify.reporting.advice import ADVICE
 
 MAX_LEAKS = 20
-_ADVICE = {
-    "passes_without_fix": "So they do not show that the problem is solved. Add a test that fails on the old code.",
-    "old_tests_fail": "If the old expectation was right, restore it and fix the code. If not, say why in the result.",
-    "lost_expectations": "Restore the assertion with its expected value, or say in the result why it had to go.",
-    "gone_tests": "If that is not intended, restore what was lost. Otherwise say why in the result.",
-    "skipped_tests": "If that is not intended, make the test run again. Otherwise say why in the result.",
-    "new_tests_skipped": "So it shows nothing. Make it run and pass, or say why not in the result.",
-    "lines_not_run": "Test that code, or remove it if nothing needs it. Otherwise say why in the result.",
-}
-
-
 _SETTLED_BY_NAMING = ("old_tests_fail", "lost_expectations", "gone_tests", "skipped_tests")
 """An author has no other reason to name an existing test than to say what became of it."""
-
-
-def advise(finding: Finding) -> str:
-    """Return a finding with what the agent should do about it, or an empty string if there is nothing to do."""
-    return f"{finding.describe()}. {_ADVICE[finding.kind]}" if finding.kind in _ADVICE else ""
 
 
 def is_explained(finding: Finding, description: str) -> bool:
@@ -56,8 +41,8 @@ class Inspector:
         remarks = self._find_leaks() if job.start.publishes else []
         told = job.task.told + [finding.topic for finding in seen]
         for finding in findings:
-            if finding.kind in _ADVICE and finding.topic not in told and not is_explained(finding, description):
-                advice = "The reviewer will read this." if job.take else _ADVICE[finding.kind]
+            if finding.kind in ADVICE and finding.topic not in told and not is_explained(finding, description):
+                advice = "The reviewer will read this." if job.take else ADVICE[finding.kind]
                 remarks.append(f"{finding.describe()}. {advice}\n{finding.output}".strip())
         return remarks
 

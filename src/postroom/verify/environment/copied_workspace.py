@@ -2,8 +2,7 @@
 
 import os
 import posixpath
-from collections.abc import Collection, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Collection, Mapping
 from pathlib import Path
 
 from postroom.core.untrusted import UntrustedFolder
@@ -12,14 +11,10 @@ from postroom.git.files import delete
 from postroom.git.listings import Listings, TreeEntry
 from postroom.git.repository import Repository
 from postroom.sandbox.isolation import Area
-from postroom.verify.environment.installed import Installed
+from postroom.verify.environment.installed import Installed, copy_in_threads
 from postroom.verify.environment.mirror import Mirror, Versions, add_path, stamp, version_of
 from postroom.verify.environment.relocation import Relocation
 from postroom.verify.recipes.recipe import Recipe
-
-_FILES_IN_BATCH = 200
-_COPYING_THREADS = 2
-"""Half of the time is spent in Python, so more would not help."""
 
 
 class CopiedWorkspace:
@@ -75,7 +70,7 @@ class CopiedWorkspace:
         wanted = self._list_wanted(tracked)
         missing = self._mirror.prune(wanted)
         # These come first, since the hooks take what is written after the sources for a new build.
-        self._copy_all([path for path in missing if path not in tracked])
+        copy_in_threads(self._try_to_copy, [path for path in missing if path not in tracked])
         written = [path for path in missing if path in tracked]
         self._check_out(commit, written)
         for path in written:
@@ -191,19 +186,13 @@ class CopiedWorkspace:
             if entry != self._root:
                 delete(entry)
 
-    def _copy_all(self, paths: Sequence[str]) -> None:
-        batches = [paths[start : start + _FILES_IN_BATCH] for start in range(0, len(paths), _FILES_IN_BATCH)]
-        with ThreadPoolExecutor(_COPYING_THREADS) as pool:
-            list(pool.map(self._copy_batch, batches))
-
-    def _copy_batch(self, paths: Sequence[str]) -> None:
-        for path in paths:
-            try:
-                self._copy(path)
-            except FileNotFoundError:
-                self.changed_meanwhile.add(path)
-            except PermissionError:
-                self._installed.left_out.append(f"{path} (not readable)")
+    def _try_to_copy(self, path: str) -> None:
+        try:
+            self._copy(path)
+        except FileNotFoundError:
+            self.changed_meanwhile.add(path)
+        except PermissionError:
+            self._installed.left_out.append(f"{path} (not readable)")
 
     def _copy(self, path: str) -> None:
         origin = self._installed.origin_of(path)

@@ -3,6 +3,8 @@
 import os
 import posixpath
 import stat
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -12,11 +14,15 @@ from postroom.git.listings import Listings
 from postroom.git.repository import Repository
 from postroom.verify.environment.caches import is_bytecode
 from postroom.verify.environment.mirror import FOLDER, Versions, add_path, list_folder, stamp
+from postroom.verify.environment.relocation import Relocation
 
 MAX_BYTES = 5_000_000_000
 """The largest folders and files are left out until the rest is within this."""
 _BYTES_PER_FILE = 2048
 """What a file takes on the disk besides its content, on average."""
+_FILES_IN_BATCH = 200
+_COPYING_THREADS = 2
+"""Half of the time is spent in Python, so more would not help."""
 
 
 @dataclass
@@ -91,7 +97,7 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
     """`work_tree` stands in for the clone, and has the `commit` of its present files."""
     entries = Listings(work_tree).entries(commit)
     submodules = [path for path, entry in entries.items() if entry.is_submodule]
-    own = [*_list_ignored(work_tree), *submodules]
+    own = [*list_ignored(work_tree), *submodules]
     origins = dict.fromkeys(own, clone.folder)
     installed = Installed(clone.folder)
     skipped = [entry[2:] for entry in work_tree.records("ls-files", "-t") if entry.startswith("S ")]
@@ -99,7 +105,7 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
     is_worktree = clone.main_folder != clone.folder and (clone.main_folder / ".git").is_dir()
     if is_worktree and not any(is_environment(clone.folder / path) for path in own):
         installed.origin = clone.main_folder
-        for path in _list_ignored(Repository(clone.main_folder)):
+        for path in list_ignored(Repository(clone.main_folder)):
             if os.path.realpath(clone.folder / path) == str(clone.main_folder / path):  # the user has linked it
                 origins[path] = clone.main_folder
             elif (clone.folder / path).parent.is_dir():
@@ -120,7 +126,35 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
     return installed
 
 
-def _list_ignored(git: Repository) -> list[str]:
+def copy_installed(installed: Installed, relocation: Relocation, target: Path) -> None:
+    """Give another worktree the files that it lacks."""
+    paths = []
+    for folder, versions in sorted(installed.versions.items()):
+        (target / folder).mkdir(parents=True, exist_ok=True)
+        paths += [posixpath.join(folder, name) for name, version in versions.items() if version != FOLDER]
+
+    def copy(path: str) -> None:
+        origin = installed.origin_of(path)
+        try:
+            relocation.copy(origin, path, os.lstat(f"{origin}/{path}"))
+        except (FileExistsError, FileNotFoundError):  # the worktree's branch tracks it, or it has just been removed
+            pass
+        except PermissionError:
+            installed.left_out.append(f"{path} (not readable)")
+
+    copy_in_threads(copy, paths)
+
+
+def copy_in_threads(copy: Callable[[str], None], paths: Sequence[str]) -> None:
+    def copy_batch(start: int) -> None:
+        for path in paths[start : start + _FILES_IN_BATCH]:
+            copy(path)
+
+    with ThreadPoolExecutor(_COPYING_THREADS) as pool:
+        list(pool.map(copy_batch, range(0, len(paths), _FILES_IN_BATCH)))
+
+
+def list_ignored(git: Repository) -> list[str]:
     """Return the outermost files and folders that git ignores, and the environments that it does not."""
     options = ("--others", "--directory", "--exclude-standard")
     paths = {path.rstrip("/") for path in git.records("ls-files", "--ignored", *options)}

@@ -75,6 +75,19 @@ class Assessment:
         return any(finding.kind in ("new_failures", "different_failures") for finding in self._check_findings)
 
     @property
+    def is_worse_than_base(self) -> bool:
+        """Whether a failure is the change's own. A check that no longer ends is, even if it fails on the base."""
+        for comparison in self._failed:
+            command = comparison.head.result.command
+            base = comparison.base
+            has_ended_on_base = base and not (base.obstacle or base.result.command.was_killed)
+            if has_ended_on_base and (command.was_cut_off or command.was_killed):
+                return True
+        if self.has_passed or self.obstacle:
+            return False
+        return self.has_new_failures or self.base_failure is None
+
+    @property
     def base_failure(self) -> str | None:
         """The output on the base, if all checks that fail here fail there too."""
         outputs = []

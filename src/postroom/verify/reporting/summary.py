@@ -25,6 +25,10 @@ class Line(NamedTuple):
     text: str
     is_essential: bool = False
 
+    @property
+    def on_one_line(self) -> str:
+        return " ".join(self.text.split())
+
 
 class Detail(NamedTuple):
     """A caption, and the untrusted text that it introduces, if any."""

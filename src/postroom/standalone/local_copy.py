@@ -1,0 +1,94 @@
+"""The copy of a user's clone in which `postroom verify --local` and the checkers run the tests."""
+
+import posixpath
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+
+from postroom.git.limits import some_of
+from postroom.git.repository import Repository
+from postroom.sandbox import secret_files, toolchain
+from postroom.sandbox.config import SandboxConfig
+from postroom.sandbox.progress import Progress
+from postroom.sandbox.redaction import Redactor
+from postroom.sandbox.shell import Shell
+from postroom.sandbox.unconfined import Unconfined
+from postroom.standalone.local_variables import find_redirected_installs, variables_for_copy
+from postroom.standalone.transcript import Transcript
+from postroom.verify.environment.copied_workspace import CopiedWorkspace
+from postroom.verify.environment.installed import list_ignored, list_installed
+from postroom.verify.execution.verifier import Verifier
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.results import Results, digest
+
+
+class LocalCopy:
+    """Serves one check of one commit, in a folder that the caller has locked. It writes nothing into the clone."""
+
+    def __init__(self, folder: Path, clone: Repository, work_tree: Repository, commit: str) -> None:
+        """`work_tree` is what `borrow` has written into `folder / "source"`, and `commit` has the clone's files."""
+        self._folder = folder
+        self.source = Repository(folder / "source")
+        self.installed = list_installed(clone, work_tree, commit)
+        self.workspace = CopiedWorkspace(
+            folder, clone=clone.folder, source=self.source, installed=self.installed, commit=commit
+        )
+        self.transcript = Transcript(folder / "output.log")
+        self._variables = variables_for_copy(self.installed, self.workspace)
+
+    def describe_environment(self) -> str:
+        """Return a digest that changes with the clone's ignored files, and with the packages outside of it."""
+        changed_at = {}
+        for folder in toolchain.list_package_folders(self._variables):
+            if not folder.is_relative_to(self._folder):
+                with suppress(OSError):
+                    changed_at[str(folder)] = folder.stat().st_mtime_ns
+        return digest(self.installed.versions, changed_at)
+
+    def build_verifier(
+        self,
+        recipe: Recipe,
+        sandbox: SandboxConfig,
+        secrets: dict[str, str],
+        on_progress: Callable[[str, str], None] = lambda *_: None,
+    ) -> Verifier:
+        origin = self.installed.origin
+        config = replace(sandbox, data=str(self._folder), repository=str(origin), sandbox=False, wrapper=[])
+        shell = Shell(
+            isolation=Unconfined(config=config, variables=self._variables),
+            area=self.workspace.area,
+            redactor=Redactor(secrets | read_secret_files(Repository(origin))),
+            log=Progress(on_progress, self.transcript),
+        )
+        # Agents often name the clone in a command, as in `cd /home/me/shop && pytest`.
+        relocation = self.workspace.relocation
+        entries = [replace(entry, command=relocation.in_text(entry.command)) for entry in recipe.entries]
+        return Verifier(
+            recipe=replace(recipe, entries=entries),
+            workspace=self.workspace,
+            source=self.source,
+            shell=shell,
+            results=Results(self._folder, is_shared=False),
+        )
+
+    def close(self) -> list[str]:
+        """Let the next check use the copy, and return warnings about this one."""
+        warnings = []
+        if files := find_redirected_installs(self._variables, self.workspace.area.root):
+            warnings.append(
+                f"a check has installed the copy into your environment ({some_of(list(map(str, files)))}). To repair "
+                f"that, run `pip install -e .` or your usual install command in {self.installed.origin}"
+            )
+        if self.workspace.changed_meanwhile:
+            paths = some_of(sorted(self.workspace.changed_meanwhile))
+            warnings.append(f"changed in your clone during the check, and missing in some runs: {paths}")
+        self.workspace.close()
+        return warnings
+
+
+def read_secret_files(clone: Repository) -> dict[str, str]:
+    """Return the secrets in a clone's ignored `.env` files, each with its source."""
+    settings = [path for path in list_ignored(clone) if posixpath.basename(path).startswith(".env")]
+    settings = [path for path in settings if (clone.folder / path).is_file()]
+    return secret_files.read(clone, copied=settings, commits=[], warnings=[])
