@@ -10,6 +10,7 @@ from postroom.cli import output
 from postroom.cli.command import AGENT, QUEUE, Command
 from postroom.cli.output import Column, age
 from postroom.cli.runner import list_visible_runners
+from postroom.cli.work import label_of
 from postroom.core.request import call
 
 PLACES = {"tmux": "in this pane", "opencode": "in its session", None: "when it reads its inbox"}
@@ -35,7 +36,8 @@ def draw_agents(agents: list[Any], runners: list[Any]) -> str:
     """A runner calls only during a run, but is not away between two."""
     names = {each["name"] for each in runners}
     shown = [each | {"alive": True} if each["name"] in names else each for each in agents]
-    return output.draw(shown, AGENTS) if agents else "No agent yet. Start one: postroom run -- claude"
+    columns = [*AGENTS, CHECK] if any(each.get("check") for each in agents) else AGENTS
+    return output.draw(shown, columns) if agents else "No agent yet. Start one: postroom run -- claude"
 
 
 def _describe_place(agent: dict[str, Any]) -> str:
@@ -52,6 +54,7 @@ AGENTS = [
     Column("WHERE", _describe_place, rank=3),
     Column("SEEN", lambda agent: age(agent["seen_at"]), rank=1),
 ]
+CHECK = Column("LAST VERDICT", lambda agent: label_of(agent) or ("none yet" if agent["check"] else "no check"))
 
 
 @click.command(cls=Command)

@@ -9,6 +9,7 @@ from postroom.cli import output
 from postroom.cli.command import QUEUE, Group, Id, remember
 from postroom.cli.output import Column, age, short
 from postroom.cli.tree import draw_tree
+from postroom.cli.work import read_work
 from postroom.core.files import decode, expand_path, normalize_newlines
 from postroom.core.plan_file import MAX_BYTES, parse, show_state
 from postroom.core.request import call
@@ -108,12 +109,27 @@ def _read(file: str, most: int) -> str:
     return normalize_newlines(decode(data))
 
 
+def _describe_results(plan: Plan) -> list[str]:
+    from postroom.git.plan_result import Step, describe_results  # slow to load
+
+    steps = {
+        step["id"]: Step(step["ref"] or short(step["id"]), step["after"], read_work(step)) for step in plan["steps"]
+    }
+    return [
+        click.style(output.clean(result.text), fg="green" if result.is_tested else "yellow")
+        for result in describe_results(steps)
+    ]
+
+
 def _show(plan: Plan, preface: str = "") -> None:
     if plan["id"].startswith("pl_"):
         remember(plan["id"])
     state = show_state(plan["state"], plan["counts"])
     head = f"{short(plan['id'])} {state}, {_progress(plan)} done: {output.clean(plan['title'])}"
-    output.answer(plan, f"{preface}{click.style(head, bold=True)}\n{draw_tree(plan['steps'])}")
+    lines = [f"{preface}{click.style(head, bold=True)}", draw_tree(plan["steps"])]
+    if plan["state"] == "done" and any(step.get("work") for step in plan["steps"]):
+        lines += _describe_results(plan)
+    output.answer(plan, "\n".join(lines))
     if held := next((step for step in plan["steps"] if "failed" in step["waits_for"].values()), None):
         cause = next(id for id, standing in held["waits_for"].items() if standing == "failed")
         output.next_steps(f"postroom todo retry {short(cause)}", f"postroom todo unblock {short(held['id'])}")

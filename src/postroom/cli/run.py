@@ -11,7 +11,7 @@ from typing import Any
 import click
 
 from postroom.cli import background, launch_options, output, setup
-from postroom.cli.command import QUEUE
+from postroom.cli.command import QUEUE, Duration
 from postroom.core import caller
 from postroom.core.address import SOCKET, data_folder, find_daemon
 from postroom.core.request import call
@@ -48,12 +48,26 @@ def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
 @click.option("--name", help="Agent name. Default: the current directory's name.")
 @click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Queue to watch. Default: inbox.")
 @click.option("--channel", "channels", multiple=True, help="Subscribe to this channel.")
+@click.option("--check", metavar="COMMAND", help="Complete its todos only if this test command shows no new failure.")
+@click.option("--check-turns", is_flag=True, help="With --check, also check the turns that change code without a todo.")
+@click.option("--check-timeout", type=Duration(), help="How long one run of that command may take. Default: 30m.")
+@click.option("--worktree", is_flag=True, help="Work in a git worktree and branch for this --name.")
 @click.option("-y", "--yes", is_flag=True, help="Agree beforehand, for this launch and later ones.")
 @click.option(
     "--forget", is_flag=True, is_eager=True, expose_value=False, callback=_forget, help="Forget the answer, and exit."
 )
 @click.argument("command", nargs=-1, required=True)
-def run(name: str | None, queues: Sequence[str], channels: Sequence[str], yes: bool, command: Sequence[str]) -> None:
+def run(
+    name: str | None,
+    queues: Sequence[str],
+    channels: Sequence[str],
+    yes: bool,
+    command: Sequence[str],
+    check: str | None = None,
+    check_turns: bool = False,
+    check_timeout: float | None = None,
+    worktree: bool = False,
+) -> None:
     """Start an agent program that gets todos and messages.
 
     If no daemon is running, asks once whether it may start one, connect the program, and pre-approve Postroom's tools.
@@ -64,6 +78,14 @@ def run(name: str | None, queues: Sequence[str], channels: Sequence[str], yes: b
     if executable is None:
         raise NotFound(f"there is no program {command[0]} on the PATH", hint="postroom setup")
     program = Path(executable).name
+    workplace = None
+    if check is not None or check_turns or check_timeout is not None or worktree:
+        from postroom.cli.workplace import Workplace  # slow to load
+
+        workplace = Workplace(
+            name=name, check=check, checks_turns=check_turns, timeout_s=check_timeout, has_worktree=worktree
+        )
+        executable = os.path.abspath(executable)
     setup_name = next((key for key, known in setup.PROGRAMS.items() if known.command == program), None)
 
     needs_daemon = _uses_local_daemon() and not background.is_answering()
@@ -76,10 +98,14 @@ def run(name: str | None, queues: Sequence[str], channels: Sequence[str], yes: b
     if has_consent and connection in (Connection.TOOLS, Connection.PLUGIN):
         command = launch_options.approve_tools(command, has_plugin=connection is Connection.PLUGIN)
 
+    if workplace:
+        workplace.enter()
     os.environ["POSTROOM_AGENT"] = name or os.environ.get("POSTROOM_AGENT") or "."
     caller.become_agent(program)
     agent = _attach(queues or ["inbox"], channels, connection)
     os.environ["POSTROOM_AGENT"] = agent["name"]
+    if workplace:
+        workplace.start_checker(agent["name"], sees_turns=agent["adapter"] == "tmux" or connection is Connection.PLUGIN)
     if connection is Connection.PLUGIN and _uses_local_daemon():
         ToolLoading(data_folder()).begin(agent["name"])
 

@@ -13,7 +13,7 @@ from postroom.cli.first_steps import advising_init
 from postroom.cli.polls import summarize
 from postroom.cli.queue import QUEUES
 from postroom.cli.runner import RUNNERS, list_visible_runners
-from postroom.cli.todo import COLUMNS
+from postroom.cli.todo import columns_for
 from postroom.core.request import call
 from postroom.errors import Unavailable
 
@@ -99,7 +99,7 @@ def _read_screen(height: int) -> list[str]:
         found, agents = call("GET", "/v1/status"), call("GET", "/v1/agents")
         lines = "\n\n".join(_describe(found, agents)).splitlines()
         if (room := height - len(lines) - 4) > 0 and (todos := call("GET", "/v1/todos", limit=min(room, 200))["todos"]):
-            lines += ["", *output.draw(todos, COLUMNS).splitlines()]
+            lines += ["", *output.draw(todos, columns_for(todos)).splitlines()]
         return lines
     except Unavailable as error:
         return [f"Waiting, since {error}"]

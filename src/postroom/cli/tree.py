@@ -8,6 +8,7 @@ import click
 
 from postroom.cli import output
 from postroom.cli.output import short
+from postroom.cli.work import read_work
 
 Step = dict[str, Any]
 MAX_INDENT = 8
@@ -32,13 +33,16 @@ def draw_tree(steps: list[Step], *, with_ids: bool = True) -> str:
     while stack:
         id, branch, indent = stack.pop()
         step = by_id[id]
-        status = click.style(step["status"].ljust(9), fg=output.COLOURS.get(step["status"]))
+        work = read_work(step)
+        is_doubtful = step["status"] == "done" and work and not work.is_green
+        status = click.style(step["status"].ljust(9), fg=None if is_doubtful else output.COLOURS.get(step["status"]))
         start = f"{short(id)}  {status}  " if with_ids else ""
         label = step["title"] if step["ref"] in (None, step["title"]) else f"{step['ref']}: {step['title']}"
         remark = _remark(step, names, has_parent=bool(branch))
         if step.get("assignee") and step["status"] != "running":
             remark = f"  for {output.clean(step['assignee'])}{remark}"
-        lines.append(start + branch + output.clean(label) + click.style(remark, dim=True))
+        verdict = f"  [{work.label}]" if work else ""
+        lines.append(start + branch + output.clean(label) + verdict + click.style(remark, dim=True))
         for place, child in enumerate(reversed(children[id])):
             stack.append((child, indent + ("├─ " if place else "└─ "), indent + ("│  " if place else "   ")))
     return "\n".join(lines)

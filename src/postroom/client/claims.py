@@ -7,6 +7,7 @@ from typing import Any
 from postroom.client.encoding import to_rows
 from postroom.client.model import Seconds, Todo
 from postroom.client.todos import TodoVerbs
+from postroom.client.transport import MAX_WAIT_S
 from postroom.errors import Invalid
 
 
@@ -67,11 +68,16 @@ class ClaimVerbs(TodoVerbs):
     async def complete(self, id: str | Todo, lease_id: str | None = None, *, result: Any = None) -> Todo:
         """Complete a claimed todo. Idempotent: the first result stays. Raise `Conflict` if the lease was lost.
 
+        Under `postroom run --check`, wait for the verdict, and raise `CheckFailed` if the work is sent back.
+
         Args:
             lease_id: Needed if you pass an id rather than the claimed `Todo`. So too for `fail`, `release` and `ask`.
             result: Any JSON value. A result over 1 MiB is replaced by a placeholder.
         """
-        return await self._end("POST /v1/todos/{id}/complete", id, lease_id, result=result)
+        todo = await self._end("POST /v1/todos/{id}/complete", id, lease_id, result=result)
+        while todo["state"] != "done" and (work := todo.get("work")) and work["agent"] == todo["owner"]:
+            todo = await self._on_todo("POST /v1/todos/{id}/await-verdict", todo, wait_s=MAX_WAIT_S)
+        return todo
 
     async def fail(
         self,

@@ -74,6 +74,27 @@ class Question(Record):
     kind: str
 
 
+class Work(Record):
+    """Where an agent in a terminal has left a todo's work, and its [verdict](done.md#verdicts)."""
+
+    agent: str
+    verdict: Literal["checking", "failed", "incomplete", "passed", "old_failures", "unchanged", "unchecked", "by_hand"]
+    summary: str
+    warnings: list[str]
+    check: str | None
+    """The agent's check command, if it has one."""
+    directory: str | None
+    clone: str | None
+    """The main folder of the clone, if `directory` is one of its worktrees."""
+    repository: str | None
+    branch: str | None
+    commit: str | None
+    is_uncommitted: bool
+    """Postroom has made `commit` of the folder's files, so `branch` lacks it."""
+    is_tested: bool
+    """The check passes on `commit`, which has the work of all predecessors."""
+
+
 class Predecessor(Record):
     """A todo that another one waits for, or has waited for."""
 
@@ -88,6 +109,7 @@ class Predecessor(Record):
     result: Any
     result_omitted: bool
     """The results exceed 256 KiB, or the todo is from a list or a create. Use `get` to read this one."""
+    work: Work | None
 
 
 class Todo(Record):
@@ -115,6 +137,9 @@ class Todo(Record):
     followed_by: str | None
     after: list[Predecessor]
     """Its predecessors, with their results."""
+    work: Work | None
+    merge_command: str | None
+    """Merges the commits of its predecessors in the caller's repository."""
     attempt: int
     """1 during the first attempt."""
     max_attempts: int

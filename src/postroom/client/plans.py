@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 from postroom.client.backend import Verbs
 from postroom.client.encoding import to_fields, to_rows
-from postroom.client.model import NewTodo
+from postroom.client.model import NewTodo, Work
 from postroom.client.record import Record
 from postroom.client.todos import with_ids
 from postroom.errors import Invalid
@@ -27,6 +27,7 @@ class Step(Record):
     after: list[str]
     waits_for: dict[str, str]
     """The standing of each predecessor that still blocks the step, by id."""
+    work: Work | None
 
 
 class Plan(Record):

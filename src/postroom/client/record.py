@@ -4,6 +4,7 @@ import inspect
 from collections.abc import Callable
 from datetime import datetime
 from enum import Enum
+from types import NoneType, UnionType
 from typing import Any, get_args, get_origin
 
 
@@ -39,4 +40,6 @@ def _converter(annotation: Any) -> Callable[[Any], Any] | None:
         return lambda items: list(map(convert, items))
     if datetime in (annotation, *get_args(annotation)):
         return datetime.fromisoformat
+    if isinstance(annotation, UnionType) and get_args(annotation)[1:] == (NoneType,):
+        annotation = get_args(annotation)[0]
     return annotation if isinstance(annotation, type) and issubclass(annotation, Record | Enum) else None

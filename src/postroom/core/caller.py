@@ -8,10 +8,11 @@ import re
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
-from urllib.parse import quote
+from pathlib import Path
+from urllib.parse import quote, urlencode
 
 from postroom.core.process import Process, inspection_errors, lineage, read_directory, read_process
-from postroom.core.repository import find_repository
+from postroom.core.repository import find_repository, find_root, repository_name
 
 STILL_RUNNING = "postroom/running"
 """In the `_meta` of a tool's result: the same call has to be repeated."""
@@ -51,6 +52,30 @@ def headers() -> dict[str, str]:
     if ids and not name and not started_by and (own := read_process(os.getpid())):
         said["postroom-process"] = own.id  # only the environment names an agent: the daemon checks the ancestry
     return {key: quote(value, safe="/:,%@ ") for key, value in said.items() if value}
+
+
+def checkout_header(directory: str) -> dict[str, str]:
+    """Return what tells the daemon where a completion's work is. Outside git, that is the agent program's folder."""
+    import subprocess  # only a completion needs it
+
+    root = find_root(Path(directory))
+    if not (root / ".git").exists():
+        _, directory, _ = identify(os.getppid(), directory, os.environ)
+        root = find_root(Path(directory))
+    checkout = {"directory": directory}
+    command = ["git", "-C", directory, "rev-parse", "HEAD", "--symbolic-full-name", "HEAD"]
+    with suppress(OSError, subprocess.SubprocessError, ValueError):  # without git, or without a commit
+        output = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, timeout=10, check=True).stdout
+        commit, ref = output.decode(errors="replace").splitlines()
+        checkout = {"directory": str(root), "repository": repository_name(root), "commit": commit}
+        if ref != "HEAD":
+            checkout["branch"] = ref.removeprefix("refs/heads/")
+    return {"postroom-checkout": urlencode(checkout, errors="replace")}
+
+
+def ancestors_header() -> dict[str, str]:
+    """Return the ids of the processes above this one. Unlike `headers`, they make nobody an agent."""
+    return {"postroom-ancestors": ",".join(process.id for process in lineage(read_process(os.getppid())))}
 
 
 def become_agent(program: str) -> None:

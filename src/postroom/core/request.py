@@ -1,6 +1,7 @@
 """Requests to the daemon, with nothing but the standard library, so that commands start quickly."""
 
 import json
+import os
 import socket
 import time
 from collections.abc import Callable
@@ -64,13 +65,25 @@ def call(method: str, path: str, body: Any = None, **query: Any) -> Any:
 
 def call_daemon(daemon: Daemon, method: str, path: str, body: Any = None, /, **query: Any) -> Any:
     """Like `call`, for a daemon other than the one that the environment names."""
+    return _call(daemon, caller.headers(), method, path, body, query)
+
+
+def call_with_checkout(method: str, path: str, body: Any) -> Any:
+    """Like `call`, and say in which folder, branch and commit the caller's work is."""
+    return _call(find_daemon(), caller.headers() | caller.checkout_header(os.getcwd()), method, path, body, {})
+
+
+def call_anonymously(daemon: Daemon, method: str, path: str, body: Any = None, /, **query: Any) -> Any:
+    """Like `call_daemon`, but not as the agent that has started this process."""
+    return _call(daemon._replace(agent=None), {}, method, path, body, query)
+
+
+def _call(daemon: Daemon, headers: dict[str, str], method: str, path: str, body: Any, query: dict[str, Any]) -> Any:
     if path.endswith("/"):
         raise Invalid("the id is empty")
     words = urlencode({name: value for name, value in query.items() if value is not None}, doseq=True)
     target = quote(path, safe="/%,:") + (f"?{words}" if words else "")
-    request = Request(
-        method=method, target=target, headers=caller.headers(), body="" if body is None else json.dumps(body)
-    )
+    request = Request(method=method, target=target, headers=headers, body="" if body is None else json.dumps(body))
     try:
         status, data = send(daemon, request)
         answer: Any = None if status == 204 else json.loads(data)

@@ -119,18 +119,10 @@ select runs.* from run_tokens
 join runs on id = run_id
 where digest = :digest and ended_at is null;
 
--- name: propose
-update run_tokens set proposal = :proposal, proposals = proposals + 1
-where run_id = :id and exists (
-  select 1 from runs
-  join todos on todos.id = todo_id and todos.lease_id = runs.lease_id
-  where runs.id = :id and todo_id = :todo_id and runs.lease_id = :lease_id and stopped_by is null
-)
-returning run_id;
-
--- name: proposal
-select proposals, proposal from run_tokens
-where run_id = :id and proposal is not null;
+-- name: is_under_way
+select 1 from runs
+where id = :id and ended_at is null and stopped_by is null
+{for update};
 
 -- name: add_cost
 insert into program_costs (runner, day, program, runs, done, failed, input_tokens, cached_tokens, output_tokens, cost_usd)

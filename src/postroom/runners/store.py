@@ -9,6 +9,7 @@ from postroom.core.db import Database, Transaction
 from postroom.core.settings import Runner
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
+from postroom.queue.todos.proposals import Proposals
 from postroom.queue.todos.requests import Outcome
 from postroom.runners.configuration.budget import DailyBudget
 from postroom.runners.configuration.variants import name_of
@@ -112,6 +113,8 @@ class RunStore:
         async def finish(tx: Transaction) -> None:
             ended = await tx.run("runners.finish", id=run.id, outcome=outcome, note=note)
             await tx.run("runners.remove_token", id=run.id)
+            if ended:
+                await Proposals(tx).discard(run.todo_id, run.lease_id)
             if run.taken_by:
                 return
             stored_outcome = ended[0][0] if ended else None
@@ -137,18 +140,17 @@ class RunStore:
     async def find(self, statement: str, **values: object) -> list[Run]:
         return [Run(*row) for row in await self.db.run(f"runners.{statement}", **values)]
 
-    async def propose(self, id: str, outcome: Outcome) -> bool:
-        """Store an outcome if it names the run's todo and current lease."""
-        held = {"todo_id": outcome.id, "lease_id": outcome.lease_id}
-        return bool(await self.db.run("runners.propose", id=id, proposal=outcome.model_dump_json(), **held))
+    async def propose(self, run: Run, outcome: Outcome) -> bool:
+        """Store an outcome if it names the run's lease, and that is still the todo's."""
 
-    async def proposal(self, id: str) -> tuple[int, Outcome | None]:
+        async def propose(tx: Transaction) -> bool:
+            return bool(await tx.run("runners.is_under_way", id=run.id)) and await Proposals(tx).add(outcome)
+
+        return outcome.lease_id == run.lease_id and await self.db.transaction(propose)
+
+    async def proposal(self, run: Run) -> tuple[int, Outcome | None]:
         """Return the number of a run's proposals, and the last one."""
-        rows = await self.db.run("runners.proposal", id=id)
-        if not rows:
-            return 0, None
-        count, proposal = rows[0]
-        return count, Outcome.model_validate_json(proposal)
+        return await Proposals(self.db).latest(run.todo_id, run.lease_id)
 
     async def inherited(self, todo: Todo, repository: str) -> list[Inherited]:
         """Return the work of a todo's ancestors. A run in the same repository has that of its own ancestors already."""

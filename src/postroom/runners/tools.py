@@ -1,4 +1,4 @@
-"""The MCP tools that only the agent of a run has."""
+"""The MCP tools with which an agent examines its work. Outside a run it has only `verify`, and only with a checker."""
 
 from typing import Annotated, Any
 
@@ -10,6 +10,7 @@ from postroom.agents.identity.tools import Caller
 from postroom.core.caller import STILL_RUNNING
 from postroom.core.http.mcp import request_of
 from postroom.core.http.services import services_of
+from postroom.queue.checks.service import Checks
 from postroom.queue.todos.requests import Pages
 from postroom.runners.active.verifying import request_report
 from postroom.runners.report_requests import WorkReport
@@ -17,7 +18,10 @@ from postroom.runners.service import Runners
 
 
 async def verify(caller: Caller, context: Context) -> CallToolResult:
-    """Check your files, committed or not, in a clean checkout, and get the reviewer's report. Can take minutes."""
+    """Check your files, committed or not, as `complete` will, and get the reviewer's report. Can take minutes."""
+    if not caller.run:
+        text = await services_of(request_of(context)).find(Checks).verify(caller)
+        return CallToolResult(content=[TextContent(type="text", text=text)])
     report = await request_report(services_of(request_of(context)).find(Runners).data, caller)
     return _as_result(report)
 

@@ -3,6 +3,7 @@
 from typing import Any, TypeVar
 
 import postroom.agents.messages.routes
+import postroom.queue.checks.routes
 import postroom.queue.plans.routes
 import postroom.queue.queues.routes
 import postroom.queue.reservations.routes
@@ -11,6 +12,7 @@ import postroom.queue.todos.routes
 from postroom.agents.identity.service import Agents, LocatePane
 from postroom.agents.messages.service import Messages
 from postroom.core.db import Database
+from postroom.queue.checks.service import Checks
 from postroom.queue.plans.service import Plans
 from postroom.queue.plans.upkeep import PlanUpkeep
 from postroom.queue.reservations.service import Reservations
@@ -27,6 +29,7 @@ OPERATIONS = (
     postroom.queue.schedules.routes.operation,
     postroom.queue.queues.routes.operation,
     postroom.queue.reservations.routes.operation,
+    postroom.queue.checks.routes.operation,
 )
 
 
@@ -40,6 +43,7 @@ class CoreServices:
         self.todos = Todos(database, self.agents)
         self.queues = self.todos.queues
         self.blocking = Blocking(self.todos)
+        self.checks = Checks(self.todos)
         self.plans = Plans(self.todos)
         self.plan_upkeep = PlanUpkeep(self.todos)
         self.schedules = Schedules(self.todos)

@@ -7,6 +7,7 @@ from typing import Any
 from mcp.server.context import CallNext, HandlerResult, ServerRequestContext
 
 from postroom.core.http.services import services_of
+from postroom.queue.checks.service import Checks
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
@@ -33,7 +34,8 @@ async def narrow_for_runs(ctx: ServerRequestContext[Any, Any], call_next: CallNe
         return result
     if not (ctx.request and ctx.request.state.caller.run):
         if ctx.method == "tools/list":
-            return result | {"tools": [tool for tool in result["tools"] if tool["name"] not in ONLY_FOR_RUNS]}
+            hidden = ONLY_FOR_RUNS - {"verify"} if await _has_checker(ctx) else ONLY_FOR_RUNS
+            return result | {"tools": [tool for tool in result["tools"] if tool["name"] not in hidden]}
         return result
     if ctx.method == "tools/list":
         return result | {"tools": [tool for tool in result["tools"] if tool["name"] in OFFERED]}
@@ -45,6 +47,14 @@ async def narrow_for_runs(ctx: ServerRequestContext[Any, Any], call_next: CallNe
             content = [*result["content"], {"type": "text", "text": text}]  # a client shows only one of the two
             return result | {"content": content, "structuredContent": reply | {"notice": f"{reply['notice']} {text}"}}
     return result
+
+
+async def _has_checker(ctx: ServerRequestContext[Any, Any]) -> bool:
+    """A request for the list of tools names no agent, since `claude mcp list` would then register one."""
+    if not ctx.request:
+        return False
+    ancestors = ctx.request.headers.get("postroom-ancestors", "").split(",")
+    return await services_of(ctx.request).find(Checks).checks_any(ancestors, agent=ctx.request.state.caller.name)
 
 
 def _describe_new_files(run: Run) -> str:

@@ -38,6 +38,7 @@ from postroom.issues.publishing.service import register_handlers
 from postroom.issues.reconciling.rechecks import Rechecks
 from postroom.issues.reconciling.takeover import Takeover, list_reserved
 from postroom.issues.service import Issues
+from postroom.queue.checks.checkers import Checkers
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.outbox.worker import OutboxWorker
@@ -88,7 +89,8 @@ class Services(CoreServices):
         self.outbox = Outbox(self.todos, name)
         self.notifications = Notifications(self.outbox, settings)
         missed_stops = MissedStops(settings.data)
-        self.hooks = Hooks(database, self.agents, self.messages, self.todos, self.notices, missed_stops)
+        self.checkers = Checkers(self.todos, self.agents, self.checks)
+        self.hooks = Hooks(database, self.agents, self.messages, self.todos, self.notices, missed_stops, self.checkers)
 
         self.sources = OldSources(database, settings.config, collaborators.connect_forge)
         self.forges = self.sources.forges
@@ -150,6 +152,7 @@ class Services(CoreServices):
             self.messages.tick,
             self.runners.steering.pass_on_unread,
             self.todos.tick,
+            self.checkers.tick,
             self.webhooks.tick,
             self.runners.tick,
             Takeover(outbox=self.outbox, runners=self.runners, sources=self.sources).tick,

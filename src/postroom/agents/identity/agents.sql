@@ -7,7 +7,11 @@ where name = :name;
 -- name: list
 -- Without names that nobody has used yet, and without a person who only looks. Whose place has closed has gone at once.
 select agents.*, coalesce(seen_at > {now} - :alive_ms and (adapter is null or endpoint_id is not null), false),
-       todos.id, case when status = 'is idle' and todos.id is not null then {holders.awaits} end
+       todos.id, case when todos.id is not null and (status = 'is idle' or {checks.is_awaited}) then {holders.awaits} end,
+       (select min(command) from {checks.current} where agent_ids.agent = agents.name),
+       (select done.work from todos as done where done.owner = agents.name and done.id = (
+         select todo_id from checks where checks.agent = agents.name and checks.kind = 'completion' order by checks.id desc limit 1
+       ))
 from agents
 left join todos on {holders.is_last_claim}
 where endpoint_id is not null or (token is not null and name <> 'admin')

@@ -12,6 +12,7 @@ from pydantic import Field
 from postroom.core.fields import AgentName, Channel, Input, Key, QueueName, StoredJson, Time
 from postroom.core.machine import machine_id
 from postroom.core.untrusted import UntrustedFolder
+from postroom.core.work import Work
 
 _MAX_GIT_FILE_BYTES = 8192
 
@@ -123,7 +124,11 @@ class AgentView(Agent):
     todo: str | None
     """What it works on."""
     awaits: str | None = None
-    """What it waits for: `its steps`, or `a reply from NAME`."""
+    """What it waits for: `its check`, `its steps`, or `a reply from NAME`."""
+    check: str | None = None
+    """The command with which its completions are checked."""
+    work: Work | None = None
+    """Its last completion that was checked."""
     branch: str | None = None
     channels: list[str] = field(default_factory=list)
     repositories: list[str] = field(default_factory=list)

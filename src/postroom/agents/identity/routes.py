@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 from typing import Annotated
-from urllib.parse import unquote
+from urllib.parse import parse_qsl, unquote
 
 from fastapi import APIRouter, Depends, Request
 
@@ -15,7 +15,8 @@ from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
 from postroom.core.process import canonical_id
 from postroom.core.text import printable
-from postroom.errors import Forbidden
+from postroom.core.work import Checkout
+from postroom.errors import Forbidden, Invalid
 
 ID = re.compile(r"pid:[\w.-]+:\d{1,9}:\w+|tmux:.+:\d{1,9}:%\d+|(?!pid:|tmux:)[\w.:-]{1,128}")
 """What a caller may be known by. Anything else is passed over."""
@@ -36,7 +37,17 @@ async def identify(request: Request) -> model.Caller:
         return caller
     origin = await _own_origin(request)
     name = await (await _agents(request)).identify(caller, origin)
-    return replace(caller, name=name, repository=origin.repository)
+    return replace(caller, name=name, repository=origin.repository, checkout=_read_checkout(request))
+
+
+def _read_checkout(request: Request) -> Checkout | None:
+    header = request.headers.get("postroom-checkout")
+    if header is None:
+        return None
+    try:
+        return Checkout(**{name: printable(value) for name, value in parse_qsl(header)})
+    except (TypeError, ValueError) as error:
+        raise Invalid(f"the header Postroom-Checkout is wrong: {error}") from None
 
 
 async def _own_origin(request: Request) -> Origin:

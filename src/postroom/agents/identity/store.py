@@ -6,6 +6,7 @@ from typing import Any
 from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, ReplyWait, local_reach
 from postroom.core.db import Database, Row, Transaction
 from postroom.core.ids import new_id
+from postroom.core.work import Work
 
 
 class AgentStore:
@@ -22,7 +23,10 @@ class AgentStore:
     async def all(self, alive_ms: int) -> list[AgentView]:
         """Return all agents by name, without what they listen to. Who was seen in this time is alive."""
         rows = await self.db.run("agents.list", alive_ms=alive_ms)
-        return [AgentView(*(*agent, bool(alive), todo, awaits)) for *agent, alive, todo, awaits in rows]
+        return [
+            AgentView(*(*agent, bool(alive), todo, awaits, check, Work.load(work)))
+            for *agent, alive, todo, awaits, check, work in rows
+        ]
 
     async def by_ids(self, ids: Collection[str]) -> dict[str, Agent]:
         """Return the agents that are known by these ids."""

@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from postroom.core.fields import AgentName, Input, Time
+from postroom.core.work import Checkout
 from postroom.errors import Forbidden
 
 QueueGlob = Annotated[str, Field(pattern=r"^[a-z0-9*?][a-z0-9._/*?-]{0,127}$")]
@@ -49,11 +50,18 @@ class Caller:
     """The id of its token. Unlike the name, it is never given to another token."""
     repository: str | None = None
     """The repository from which it says that it calls."""
+    checkout: Checkout | None = None
+    """Where it says that its work is. Commands and agent programs send that with a completion."""
 
     @property
     def is_reader(self) -> bool:
         """Whether the caller may only look at issues and runs. No queue exists for a reader."""
         return self.role == "reader"
+
+    @property
+    def is_person(self) -> bool:
+        """Whether it calls under its token's own name, and not as an agent."""
+        return self.name == self.token
 
     def may_use(self, queue: str) -> bool:
         """Say whether the caller may see this queue and work on it."""

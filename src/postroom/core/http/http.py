@@ -41,6 +41,7 @@ STATUS = {
     "not_found": 404,
     "timeout": 408,
     "conflict": 409,
+    "check_failed": 409,
     "too_large": 413,
     "rate_limited": 429,
     "unavailable": 503,

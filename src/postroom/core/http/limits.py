@@ -45,6 +45,7 @@ ROUTES = {
     "/v1/todos/{id}/fail": BULK,
     "/v1/todos/{id}/release": BULK,
     "/v1/todos/{id}/cancel": TEXT,
+    "/v1/checkers/{id}/answers/{request_id}": PAYLOAD,
     "/v1/runs/{id}": TEXT,
     "/v1/runs/{id}/progress": TEXT,
     # Agent programs pass a tool's whole output to their hooks.

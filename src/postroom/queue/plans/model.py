@@ -7,6 +7,7 @@ from pydantic import BeforeValidator, Field, model_validator
 
 from postroom.core.fields import Input, Key, Line, QueueName, Time
 from postroom.core.plan_file import MAX_STEPS, show_state
+from postroom.core.work import Work
 from postroom.queue.todos.model import Blocked
 from postroom.queue.todos.requests import MAX_PREDECESSORS, NewTodo
 
@@ -73,6 +74,7 @@ class PlanStep:
     after: list[str] = field(default_factory=list)
     waits_for: dict[str, str] = field(default_factory=dict)
     """The standing of each predecessor that still blocks it."""
+    work: Work | None = None
 
 
 @dataclass(kw_only=True)

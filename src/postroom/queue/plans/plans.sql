@@ -76,6 +76,12 @@ select coalesce((select status from step_states where id = todo_id), outcome), c
 where plan_id = :id
 group by 1;
 
+-- name: works
+select todo_id, work from plan_steps
+join todos on id = todo_id
+where plan_id = :id and work is not null and trusted
+order by todo_id desc;
+
 -- name: connected
 select id from (
   with recursive reached (id) as (
@@ -94,7 +100,8 @@ order by todo_id
 limit :limit;
 
 -- name: steps
-select id, queue, title, trusted, blocked, owner, (select assignee from todos where todos.id = step_states.id), status
+select id, queue, title, trusted, blocked, owner, (select assignee from todos where todos.id = step_states.id), status,
+       (select work from todos where todos.id = step_states.id)
 from step_states
 where id {in ids}
 order by id;

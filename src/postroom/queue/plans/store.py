@@ -7,6 +7,7 @@ from pydantic_core import from_json
 
 from postroom.core.auth.model import Caller
 from postroom.core.db import Database, Transaction
+from postroom.core.work import Work
 from postroom.queue.plans.model import Plan, PlanStep, StoredPlan
 from postroom.queue.todos.model import WITHHELD
 
@@ -55,9 +56,10 @@ class PlanStore:
         """Return the todos, given as id and ref, that the caller may see."""
         steps = {}
         rows = await self.db.run("plans.steps", ids=list(refs))
-        for id, queue, title, trusted, blocked, owner, assignee, status in rows:
+        for id, queue, title, trusted, blocked, owner, assignee, status, work in rows:
             if caller.may_use(queue):
-                ref, title = (None, WITHHELD) if caller.trusted_only and not trusted else (refs[id], title)
+                is_withheld = caller.trusted_only and not trusted
+                ref, title = (None, WITHHELD) if is_withheld else (refs[id], title)
                 steps[id] = PlanStep(
                     id=id,
                     ref=ref,
@@ -67,6 +69,7 @@ class PlanStore:
                     blocked=blocked,
                     owner=owner,
                     assignee=assignee,
+                    work=None if is_withheld else Work.load(work),
                 )
         for id, after_id, standing in await self.db.run("plans.edges", ids=list(steps)):
             steps[id].after.append(after_id)

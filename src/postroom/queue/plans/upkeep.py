@@ -7,10 +7,15 @@ from functools import partial
 from postroom.agents.messages.model import NewMessage
 from postroom.agents.messages.store import MessageStore
 from postroom.core.db import Change, Transaction
+from postroom.core.text import printable
+from postroom.core.work import Work
 from postroom.queue.plans.store import PlanStore
 from postroom.queue.todos.service import Todos
 
 CLEAN_INTERVAL_S = 600.0
+MAX_VERDICTS = 10
+MAX_WARNING = 150
+"""These keep the notice within the size of a message."""
 NEWS = {
     "done": "has finished",
     "failed": "has finished, but not every step succeeded",
@@ -44,6 +49,19 @@ async def _save_outcomes(tx: Transaction, todo_ids: Sequence[str]) -> None:
     await tx.run("plans.save_outcomes", ids=todo_ids)
 
 
+async def _describe_verdicts(tx: Transaction, id: str) -> str:
+    """Return a line for each step that has a verdict, newest first, if any agent of the plan has a check."""
+    works = {todo_id: work for todo_id, stored in await tx.run("plans.works", id=id) if (work := Work.load(stored))}
+    if not any(work.check for work in works.values()):
+        return ""
+    lines = []
+    for todo_id, work in list(works.items())[:MAX_VERDICTS]:
+        lines.append(f"{todo_id} by {work.agent}: {work.label}; {work.revision or 'no commit'}")
+        lines += [f"⚠️ {warning[:MAX_WARNING]}" for warning in work.warnings[:MAX_VERDICTS]]
+    lines.append(f"For all verdicts, and the branch that was tested: postroom plan show {id}")
+    return printable("".join(f"\n{line}" for line in lines))
+
+
 async def _notify(id: str, tx: Transaction) -> list[Change]:
     store = PlanStore(tx)
     if not (notified := await store.ids("take_change", id=id)):
@@ -55,6 +73,7 @@ async def _notify(id: str, tx: Transaction) -> list[Change]:
         return []
     counts = ", ".join(f"{count} {status}" for status, count in sorted(plan.counts.items()))
     body = f"The plan {id} {NEWS[plan.state]}. Steps: {counts}.\n{plan.title}"
+    body += await _describe_verdicts(tx, id)
     return await MessageStore(tx).send(
         NewMessage(recipient=plan.created_by, kind="status.update", body=body, correlation_id=id)
     )

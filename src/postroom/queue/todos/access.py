@@ -32,6 +32,8 @@ def choose(caller: Caller, id: str, matches: Sequence[Todo]) -> Todo:
     [todo] = found
     if caller.trusted_only:  # most verbs answer with this, and a run may name any todo as a predecessor
         todo.after = todo.without_untrusted_text().after
+    if todo.after:
+        todo.offer_merge(caller.repository)
     return hide_lease(todo, caller)
 
 

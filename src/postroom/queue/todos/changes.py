@@ -4,8 +4,9 @@ from collections.abc import Collection
 
 from postroom.core.db import Row
 from postroom.core.ids import new_id
+from postroom.queue.todos import metrics
 from postroom.queue.todos.model import MergeState, Todo
-from postroom.queue.todos.requests import Outcome
+from postroom.queue.todos.requests import Completion, Outcome
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
@@ -28,6 +29,18 @@ class TodoChanges:
         self.tx.settled += changed
         await self.transitions.report_rows(self.tx, changed)
         return bool(changed)
+
+    async def complete(self, completion: Completion) -> bool:
+        """Complete a todo with its verdict."""
+        changed = await TodoStore(self.tx).complete([completion], has_verdict=True)
+        metrics.completed((queue, took_ms) for _, queue, _, _, took_ms, _ in changed)
+        return await self._report_ending(changed, completion)
+
+    async def end_attempt(self, outcome: Outcome) -> bool:
+        """Release a todo, with or without a question."""
+        store = TodoStore(self.tx)
+        changed = await (store.ask([outcome]) if outcome.outcome == "asked" else store.release([outcome]))
+        return await self._report_ending(changed, outcome)
 
     async def dismiss_before(self, id: str, *, subject: str, note: str) -> bool:
         """Take a subject's dead letters that are older than a todo off the list of problems."""
@@ -83,6 +96,10 @@ class TodoChanges:
         changed = await self.tx.run("dependencies.set_merge_state", ids=ids, merge_state=state)
         await self.transitions.settle(self.tx, [id for (id,) in changed])
         return bool(changed)
+
+    async def _report_ending(self, changed: list[Row], outcome: Outcome) -> bool:
+        metrics.ended((queue, outcome.outcome) for _, queue, *_ in changed)
+        return await self._report(changed)
 
     async def _report(self, changed: list[Row], *, is_transition: bool = True) -> bool:
         if is_transition:

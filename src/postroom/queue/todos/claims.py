@@ -98,7 +98,7 @@ class Claims:
                 self.transitions.publish(returned)
                 return
 
-    async def stream(self, claimed: list[Todo], wanted: Claim) -> Stream[Todo]:
+    async def stream(self, claimed: list[Todo], wanted: Claim, repository: str | None) -> Stream[Todo]:
         """Yield the todos of a claim with their history. If they do not reach the caller, give them all back."""
         if not claimed:
             return
@@ -116,6 +116,8 @@ class Claims:
             return
         try:
             async for chunk in self.chunks.stream(claimed, to_read, lambda todos: self._with_history(todos, wanted)):
+                for todo in chunk:
+                    todo.offer_merge(repository)
                 yield chunk
         except (asyncio.CancelledError, Unavailable):
             give_back()

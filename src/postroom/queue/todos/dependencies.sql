@@ -98,9 +98,9 @@ returning todo_id;
 -- Results are included from the smallest up, as far as they fit into :budget.
 -- The limit is never reached. It lowers the estimate, without which PostgreSQL reads all todos until it has statistics.
 select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note,
-       case when size <= :budget then (select result from todos where todos.id = sized.id) end, size > :budget
+       case when size <= :budget then (select result from todos where todos.id = sized.id) end, size > :budget, work
 from (
-  select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note,
+  select todo_id, id, queue, title, standing, on_failure, wait_for, trusted, note, work,
          sum(coalesce(octet_length(nullif(result, 'null')), 0)) over (
            partition by todo_id order by coalesce(octet_length(nullif(result, 'null')), 0), id
          ) as size

@@ -19,7 +19,7 @@ exists (
 
 -- fragment: awaits
 -- In words, or null. Not every message gets a reply, so one is awaited for half an hour, among the last 1,000 messages.
-case when {holders.awaits_steps} then 'its steps' else (
+case when {checks.is_awaited} then 'its check' when {holders.awaits_steps} then 'its steps' else (
   select 'a reply from ' || sent.recipient from messages as sent
   where sent.seq > (select max(seq) from messages) - 1000 and sent.sender = todos.owner and sent.recipient is not null
     and sent.reply_to is null and sent.created_at >= todos.claimed_at and sent.created_at > {now} - 1800000
@@ -33,12 +33,15 @@ case when {holders.awaits_steps} then 'its steps' else (
 ) end;
 
 -- name: keep_waiting
--- An attached agent that has a reason to be idle keeps its todo, and gets no reminder.
+-- An attached agent that has a reason to be idle keeps its todo, and gets no reminder. No lease ends during a check.
 update todos set renewed_at = {now}
-where state = 'claimed' and lease_expires_at <= {now} + 2000 and renewed_by <> 'heartbeat'
-  and case when owner in (select name from agents where endpoint_id is not null and coalesce(adapter, '') <> 'webhook')
-      then {holders.awaits} is not null end;
+where state = 'claimed' and lease_expires_at <= {now} + 2000 and case
+  when renewed_by <> 'heartbeat'
+    and owner in (select name from agents where endpoint_id is not null and coalesce(adapter, '') <> 'webhook')
+  then {holders.awaits} is not null
+  else {checks.is_awaited}
+end;
 
--- name: awaiting_steps
+-- name: awaiting_steps_or_check
 select id from todos
-where state = 'claimed' and owner = :owner and {holders.awaits_steps};
+where state = 'claimed' and owner = :owner and ({holders.awaits_steps} or {checks.is_awaited});

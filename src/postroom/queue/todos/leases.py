@@ -2,6 +2,8 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
+from dataclasses import asdict
+from functools import partial
 from typing import TypeVar
 
 from postroom.core.auth.model import Caller
@@ -9,13 +11,14 @@ from postroom.core.db.batch import split_at_locks
 from postroom.core.ids import new_id
 from postroom.core.inline import Turns
 from postroom.core.streams import Stream
+from postroom.core.work import Checkout, Work
 from postroom.errors import Conflict, NotFound, PostroomError
 from postroom.queue.todos.access import choose, describe_state
 from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.claims import Claims
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.reader import Reading, TodoReader
-from postroom.queue.todos.requests import Lease, Outcome
+from postroom.queue.todos.requests import Completion, Lease, Outcome
 from postroom.queue.todos.store import TodoStore
 
 HeldT = TypeVar("HeldT", Lease, Outcome)
@@ -37,6 +40,8 @@ class Leases:
         """Held while a whole todo is read only to check an outcome or a heartbeat."""
         self.intercept: Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]] | None = None
         """Set by the runners, for which an agent's outcomes are proposals. Returns None for any other caller."""
+        self.propose: Callable[[Caller, Outcome], Awaitable[bool]] | None = None
+        """Set by the checks. Gets each completion that was not stored, and returns whether it is being checked."""
 
     async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
         """Prolong leases, and answer for each one: None, or why it is over."""
@@ -52,7 +57,10 @@ class Leases:
         """End attempts, and answer for each one: None, or why it was refused."""
         if self.intercept and (refusals := await self.intercept(caller, outcomes)) is not None:
             return refusals
-        return await self._apply(caller, outcomes, self._claims.end)
+        if caller.checkout:
+            work = _describe_unchecked(caller, caller.checkout)
+            outcomes = [Completion.of(outcome, work) if outcome.outcome == "done" else outcome for outcome in outcomes]
+        return await self._apply(caller, outcomes, partial(self._end, caller))
 
     async def finish_one(self, caller: Caller, outcome: Outcome) -> Todo:
         """End one attempt; raise Conflict if the todo is no longer the caller's."""
@@ -65,6 +73,14 @@ class Leases:
         answers = await asyncio.gather(*(self._finish_and_read(caller, outcome) for outcome in outcomes))
         to_read = [each.id if isinstance(each, Reading) else None for each in answers]
         return self._chunks.stream(answers, to_read, lambda chunk: self._read_all(caller, chunk))
+
+    async def _end(self, caller: Caller, outcomes: Sequence[Outcome]) -> set[str]:
+        taken = await self._claims.end(outcomes)
+        if self.propose and len(taken) < len(outcomes):
+            for outcome in outcomes:
+                if outcome.id not in taken and outcome.outcome == "done" and await self.propose(caller, outcome):
+                    taken.add(outcome.id)
+        return taken
 
     async def _finish_and_read(self, caller: Caller, outcome: Outcome) -> Todo | Reading | PostroomError:
         try:
@@ -125,12 +141,20 @@ class Leases:
                 return None
         if todo.state == "claimed" and todo.owner == caller.name:
             return Conflict(f"todo {held.id} is yours under another lease_id", hint="get_todo shows it")
-        is_person = caller.name == caller.token
-        hint = "take it back on its page: postroom open" if is_person else "stop, and claim the next todo"
+        hint = "take it back on its page: postroom open" if caller.is_person else "stop, and claim the next todo"
+        if caller.is_person and todo.work and not todo.is_finished:
+            hint = f"to complete it by hand with the work of {todo.work.agent}: postroom todo accept {todo.id}"
         return Conflict(f"todo {held.id} is not yours: {describe_state(todo)}", hint=hint)
 
     async def _get(self, caller: Caller, id: str) -> Todo:
         return choose(caller, id, await self._reader.get(id, caller.name))
+
+
+def _describe_unchecked(caller: Caller, checkout: Checkout) -> Work:
+    """A person's branch may have nothing to do with the todo, so later steps are not told to merge it."""
+    if caller.is_person:
+        return Work(agent=caller.name, verdict="by_hand")
+    return Work(**asdict(checkout), agent=caller.name, verdict="unchecked")
 
 
 def _repeats(item: HeldT, applied: HeldT) -> bool:

@@ -11,6 +11,7 @@ from pydantic_core import from_json
 
 from postroom.core.fields import StoredJson, Time, show_time
 from postroom.core.operations import render
+from postroom.core.work import Work, command_to_merge
 
 State = Literal["pending", "claimed", "done", "failed"]
 Blocked = Literal["approval", "answer", "dependency", "subject"]
@@ -70,6 +71,7 @@ class Predecessor:
     result: StoredJson
     result_omitted: bool
     """The result did not fit, or this is a list. Get the predecessor to read it."""
+    work: Work | None = None
 
     @property
     def blocks(self) -> bool:
@@ -78,6 +80,7 @@ class Predecessor:
 
     def __post_init__(self) -> None:
         self.trusted, self.result_omitted = bool(self.trusted), bool(self.result_omitted)
+        self.work = _read_work(self.work)
 
 
 @dataclass(slots=True)
@@ -139,6 +142,8 @@ class Todo:
     merge_state: Annotated[MergeState | None, Field(exclude=True)] = None
     repository: str | None = None
     """The repository in which it was created, if a command or an agent program did that."""
+    work: Work | None = None
+    """Where the last completion has left its files, and its verdict, if a command or an agent program made it."""
     followed_by: str | None = None
     """Not a column: the todo that waits for the end of this one. It has the news that came meanwhile."""
     attempts: tuple[Attempt, ...] = ()
@@ -149,11 +154,18 @@ class Todo:
     """Not a column: what its owners have asked, oldest first."""
     after: tuple[Predecessor, ...] = ()
     """Not a column: its predecessors, with their results."""
+    merge_command: str | None = None
+    """Not a column: merges the commits of its predecessors in the caller's repository."""
 
     @property
     def is_finished(self) -> bool:
         """Whether it is done, dead or cancelled."""
         return self.state == "done" or self.reason is not None
+
+    @property
+    def is_checking(self) -> bool:
+        """Whether its owner has proposed to complete it, and waits for the verdict."""
+        return self.work is not None and self.work.verdict == "checking"
 
     @property
     def thread(self) -> str:
@@ -183,10 +195,17 @@ class Todo:
     def without_untrusted_text(self) -> "Todo":
         """Return the todo as an unattended agent may see it."""
         after = tuple(
-            each if each.trusted else replace(each, title=WITHHELD, note=None, result=None) for each in self.after
+            each if each.trusted else replace(each, title=WITHHELD, note=None, result=None, work=None)
+            for each in self.after
         )
         todo = replace(self, after=after) if after else self
-        return todo if todo.trusted else replace(todo, title=WITHHELD, payload=None, idempotency_key=None)
+        return todo if todo.trusted else replace(todo, title=WITHHELD, payload=None, idempotency_key=None, work=None)
+
+    def offer_merge(self, repository: str | None) -> None:
+        """Set `merge_command` for an agent in this repository. Unapproved work is left out, since checks run it."""
+        handed_over = [each.work for each in self.after if each.trusted and each.standing == "done" and each.work]
+        commits = [work.commit for work in handed_over if work.commit and work.repository == repository]
+        self.merge_command = command_to_merge(commits) or None
 
     def as_json(self) -> dict[str, Any]:
         """Return what pydantic would, in a quarter of the time."""
@@ -228,21 +247,32 @@ class Todo:
             "approved_by": self.approved_by,
             "approved_at": None if self.approved_at is None else show_time(self.approved_at),
             "repository": self.repository,
+            "work": render(self.work) if self.work else None,
             "followed_by": self.followed_by,
             "attempts": render(list(self.attempts)) if self.attempts else [],
             "next_retry_at": None if self.next_retry_at is None else show_time(self.next_retry_at),
             "questions": render(list(self.questions)) if self.questions else [],
             "after": render(list(self.after)) if self.after else [],
+            "merge_command": self.merge_command,
         }
 
     def __post_init__(self) -> None:
         self.next_retry_at = self.available_at if self.state == "failed" else None
         self.trusted = bool(self.trusted)  # SQLite returns a number
+        if self.work:
+            self.work = _read_work(self.work)
+            if self.is_checking and self.state != "claimed":  # the next tick withdraws that check
+                self.work = None
         if self.blocked and self.available_at and not self.follows:  # clients know a follower's far date
             if self.available_at == NEVER:
                 self.available_at = None
             elif self.blocked == "subject":  # still delayed, so its subject does not matter yet
                 self.blocked = None
+
+
+def _read_work(work: Work | str | None) -> Work | None:
+    """Rows are mapped by position, so the column arrives as its JSON."""
+    return Work.load(work) if isinstance(work, str) else work
 
 
 def _describe_blockers(after: tuple[Predecessor, ...]) -> str:

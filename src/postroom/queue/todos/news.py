@@ -8,6 +8,7 @@ from postroom.agents.messages.model import NewMessage
 from postroom.agents.messages.store import MessageStore
 from postroom.core.auth.model import matches_queue
 from postroom.core.db import Database, Row
+from postroom.core.work import Work
 from postroom.errors import Conflict
 
 OVERLAP_MS = 2000
@@ -49,6 +50,7 @@ class Item(NamedTuple):
     agent: str | None
     note: str | None
     assignee: str | None
+    work: str | None
     allowed_queues: str | None
 
     def describe(self) -> str:
@@ -57,7 +59,9 @@ class Item(NamedTuple):
             kind = "dead"
         elif kind == "abandoned" and self.assignee:
             kind = "abandoned_assigned"
-        return WORDING[kind].format_map(self._asdict())
+        text = WORDING[kind].format_map(self._asdict())
+        work = Work.load(self.work)
+        return f"{text}\n{work.describe()}" if kind == "ended" and work else text
 
 
 class News:

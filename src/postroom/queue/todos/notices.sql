@@ -3,9 +3,9 @@
 -- message, its queue, its title, the agent concerned, and a note.
 
 -- fragment: unsent
--- The rows of `news` that have no message yet, with the todo's assignee and the queues of the recipient's token.
+-- The rows of `news` that have no message yet, with the todo's assignee and work, and the queues of the recipient's token.
 select kind, recipient, key, id, queue, title, agent, note,
-       (select assignee from todos where todos.id = keyed.id),
+       (select assignee from todos where todos.id = keyed.id), (select work from todos where todos.id = keyed.id),
        (select tokens.queues from agents join tokens on tokens.name = agents.token where agents.name = recipient)
 from (select *, substr(kind || ':' || id || ':' || recipient || ':' || occurrence, 1, 256) as key from news) as keyed
 where (select 1 from messages where client_id = 'todos' and idempotency_key = key) is null;

@@ -1,7 +1,7 @@
 """What clients say to the work queue. Durations are seconds."""
 
 from dataclasses import dataclass, field
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, Self
 
 from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
 from pydantic_core import to_json
@@ -23,6 +23,7 @@ from postroom.core.fields import (
 )
 from postroom.core.ids import new_id
 from postroom.core.text import clean
+from postroom.core.work import Work
 from postroom.queue.queues.model import MaxAttempts
 from postroom.queue.todos.model import SHOWN, OnFailure, Shown, State, Todo, WaitFor
 
@@ -179,6 +180,22 @@ class Outcome(Ending):
     id: Id
     outcome: Literal["done", "failed", "released", "asked"] = "done"
     """`asked` blocks the todo until a person answers the question in `note`."""
+
+
+class Completion(Outcome):
+    """The outcome `done`, with what Postroom knows of the work."""
+
+    work: Work
+
+    @classmethod
+    def of(cls, outcome: Outcome, work: Work) -> Self:
+        return cls.model_construct(**vars(outcome) | {"work": work})
+
+
+class Abandoned(Outcome):
+    """A release for an owner that has gone."""
+
+    cause: Literal["exit"] = "exit"
 
 
 class TakenBack(Outcome):

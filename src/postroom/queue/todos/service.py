@@ -10,7 +10,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.db import Batch, Database, Row, Transaction, UniqueViolation
 from postroom.core.db.engine import LIMIT_S
 from postroom.core.streams import Stream, collect
-from postroom.errors import Conflict, Forbidden, Invalid, NotFound
+from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.queues.service import Queues
 from postroom.queue.todos import metrics
@@ -51,6 +51,9 @@ class Todos:
         self.retention = Retention(db, self.queues)
         self.reader = TodoReader(db)
         self.leases = Leases(self.store, self.reader, self.claims, self.chunks)
+        self.after_claim: Callable[[Caller, Sequence[Todo]], Awaitable[None]] | None = None
+        """Set by the checks. It is awaited before the caller gets its todos."""
+        self.await_verdict: Callable[[Caller, str], Awaitable[Todo]] | None = None
 
     def observe(self, observer: Observer) -> None:
         """Call an observer inside each transaction that makes one of its transitions."""
@@ -148,25 +151,27 @@ class Todos:
             check_queue(caller, name)
         key, owner = wanted.claim_key, caller.name
         if key and await self.reader.has_claim(owner, key) and (held := await self.store.repeat_claim(key, owner)):
-            return self.claims.stream(held, wanted)
+            return self.claims.stream(held, wanted, caller.repository)
 
         async def claim() -> list[Todo]:
             names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
-            return await self.claims.take(names, caller.name, wanted)
+            todos = await self.claims.take(names, caller.name, wanted)
+            await self._after_claim(caller, todos)
+            return todos
 
         topics = [f"queue:{name}" for name in wanted.queues] or ["queue"]
         claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, self.claims.undo)
         metrics.claimed(claimed)
         self.transitions.publish_todos(claimed)
-        return self.claims.stream(claimed, wanted)
+        return self.claims.stream(claimed, wanted, caller.repository)
 
     async def held(self, caller: Caller) -> list[Held]:
         """Return what the caller has still to finish or to release."""
         return await self.reader.held(caller.name)
 
-    async def held_without_steps(self, caller: Caller) -> list[Held]:
-        """Return what the caller holds, apart from the todos that wait for steps which it has handed out."""
-        waiting = await self.store.awaiting_steps(caller.name)
+    async def held_without_waits(self, caller: Caller) -> list[Held]:
+        """Return what the caller holds, apart from the todos that wait for their check or for its steps."""
+        waiting = await self.store.awaiting_steps_or_check(caller.name)
         return [held for held in await self.held(caller) if held.id not in waiting]
 
     async def claim(self, caller: Caller, id: str, lease_s: int | None = None, *, claim_key: str | None = None) -> Todo:
@@ -183,7 +188,15 @@ class Todos:
             raise Conflict(f"todo {id} cannot be claimed: {describe_state(todo)}")
         metrics.claimed([claimed])
         self.transitions.publish_todos([claimed])
-        return replace(claimed, attempts=todo.attempts, questions=todo.questions, after=todo.after)
+        await self._after_claim(caller, [claimed])
+        claimed = replace(claimed, attempts=todo.attempts, questions=todo.questions, after=todo.after)
+        claimed.offer_merge(caller.repository)
+        return claimed
+
+    async def _after_claim(self, caller: Caller, claimed: Sequence[Todo]) -> None:
+        if claimed and self.after_claim:
+            with suppress(Unavailable):  # the claim is stored, so the caller has to get it
+                await self.after_claim(caller, claimed)
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""

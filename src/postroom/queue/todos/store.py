@@ -16,7 +16,7 @@ from postroom.errors import Conflict, Unavailable
 from postroom.queue.todos.chunks import CHUNK_BYTES
 from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Attempt, Created, Question, Todo
-from postroom.queue.todos.requests import Changes, Claim, Draft, Lease, Outcome, TodoFilter
+from postroom.queue.todos.requests import Changes, Claim, Completion, Draft, Lease, Outcome, TodoFilter
 
 CONTENTION_S = 1.0
 """How long a claim is repeated while all claimable todos are locked by other transactions."""
@@ -201,11 +201,21 @@ class TodoStore:
         return {id for (id,) in await self.db.run("todos.heartbeat", rows=[vars(lease) for lease in leases])}
 
     async def complete(
-        self, outcomes: Sequence[Outcome], skip_queues: Collection[str] = (), *, skip_linked: bool = False
+        self,
+        outcomes: Sequence[Outcome],
+        skip_queues: Collection[str] = (),
+        *,
+        skip_linked: bool = False,
+        has_verdict: bool = False,
     ) -> list[Row]:
         """Finish todos, and return those that were still the caller's, each with its duration in ms and its subject."""
         rows = [{"id": each.id, "lease_id": each.lease_id, "result": each.result} for each in outcomes]
-        return await self.db.run("todos.complete", rows=rows, skip_queues=skip_queues, skip_linked=skip_linked)
+        for row, outcome in zip(rows, outcomes, strict=True):
+            if type(outcome) is Completion:  # isinstance is slow for pydantic's models
+                row["work"] = outcome.work.dump()
+        return await self.db.run(
+            "todos.complete", rows=rows, skip_queues=skip_queues, skip_linked=skip_linked, has_verdict=has_verdict
+        )
 
     async def fail(self, outcomes: Sequence[Outcome]) -> list[Row]:
         """Let todos wait for another attempt, or make them dead letters."""
@@ -244,7 +254,7 @@ class TodoStore:
         """Move all that ends or waits, if this was last called longer ago, or if the clock was set."""
         for (gap_ms,) in await self.db.run("todos.measure_gap"):
             if abs(gap_ms) > longest_gap_ms:
-                for part in ("leases", "agents", "deliveries"):
+                for part in ("leases", "agents", "deliveries", "checkers"):
                     await self.db.run(f"todos.move_{part}", by_ms=gap_ms)
 
     async def renew(self) -> None:
@@ -252,9 +262,9 @@ class TodoStore:
         await self.db.run("todos.renew")
         await self.db.run("holders.keep_waiting")
 
-    async def awaiting_steps(self, owner: str) -> set[str]:
-        """Return the ids of the owner's todos for which it has created others that are still under way."""
-        return {id for (id,) in await self.db.run("holders.awaiting_steps", owner=owner)}
+    async def awaiting_steps_or_check(self, owner: str) -> set[str]:
+        """Return the ids of the owner's todos that are being checked, or whose steps are still under way."""
+        return {id for (id,) in await self.db.run("holders.awaiting_steps_or_check", owner=owner)}
 
     async def give_back(self, gone: Collection[str]) -> list[Row]:
         """Take all todos from agents that have gone, and return them."""

@@ -17,6 +17,11 @@ from postroom.queue.todos.model import Claimed, State
 from postroom.queue.todos.requests import Claim, Lease, LeaseId, Outcome, Screenshots, Text, TodoFilter
 from postroom.queue.todos.service import Todos
 
+STILL_CHECKING = (
+    "Your work is still being checked, so the todo is not done yet. End your turn, and do not ask again. "
+    "Postroom completes the todo if the check passes, and writes to you if it fails."
+)
+
 
 async def _todos(context: Context) -> Todos:
     return services_of(request_of(context)).find(Todos)
@@ -27,7 +32,7 @@ Service = Annotated[Todos, Resolve(_todos)]
 
 @dataclass
 class Proposed:
-    """The reply to a run, whose outcome takes effect only after its program has exited."""
+    """The reply to an outcome that has not taken effect yet: that of a run, or a completion during its check."""
 
     id: str
     state: State
@@ -37,6 +42,10 @@ class Proposed:
 
 async def _finish(todos: Todos, caller: Caller, outcome: Outcome) -> CallToolResult:
     todo = await todos.leases.finish_one(caller, outcome)
+    if outcome.outcome == "done" and todo.state != "done" and not caller.run and todos.await_verdict:
+        todo = await todos.await_verdict(caller, todo.id)
+        if todo.is_checking:
+            return answer(Proposed(id=todo.id, state=todo.state, proposed="done", notice=STILL_CHECKING))
     if not caller.run:
         return answer(todo)
     notice = "Recorded. End your turn now with a short summary. The todo stays claimed until your work is saved"

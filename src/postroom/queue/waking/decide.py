@@ -82,6 +82,8 @@ def _has_room(todo: Candidate, snapshot: Snapshot, offered: Counter[str]) -> boo
 
 
 def _is_for(agent: Listener, todo: Candidate) -> bool:
+    if agent.has_checker and not todo.is_trusted:
+        return False
     if todo.assignee:
         return todo.assignee == agent.name and agent.may_use(todo.queue)
     return todo.queue in agent.queues and agent.may_use(todo.queue)

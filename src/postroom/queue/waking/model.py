@@ -35,6 +35,8 @@ class Listener:
     """It is not in a turn, as far as anybody has seen."""
     holds_todo: bool = False
     awaits_steps: bool = False
+    has_checker: bool = False
+    """Its code is run without a prompt, so a stranger's todo does not wake it."""
     allowed_queues: list[str] | None = None
     """The names and globs of its token. None allows all."""
     queues: set[str] = field(default_factory=set)
@@ -66,6 +68,7 @@ class Candidate:
     claimed_at: int | None = None
     last_owner: str | None = None
     """Who worked on it last, or else on the todo that it continues."""
+    is_trusted: bool = True
     misses: dict[str, Misses] = field(default_factory=dict)
     """By agent."""
 

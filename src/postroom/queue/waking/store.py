@@ -63,19 +63,20 @@ class WakeStore:
     async def _find_next(self, snapshot: Snapshot) -> set[str]:
         """Return the ids of the first todos for the agents that could get a notice."""
         told = {wake.agent for wake in snapshot.wakes}
-        lines: set[tuple[str, str | None]] = set()
+        lines: set[tuple[str, str | None, bool]] = set()
         listeners: Counter[str] = Counter()
         for agent in snapshot.agents.values():
             listeners.update(agent.queues)
             if not agent.is_available or agent.name in told:
                 continue
+            trusted_only = bool(agent.has_checker)
             queues = set(filter(agent.may_use, snapshot.room))
             if not is_backing_off(agent.misses.get(True), snapshot.now):
-                lines.update((queue, agent.name) for queue in queues)
+                lines.update((queue, agent.name, trusted_only) for queue in queues)
             if not is_backing_off(agent.misses.get(False), snapshot.now):
-                lines.update((queue, None) for queue in queues & agent.queues)
+                lines.update((queue, None, trusted_only) for queue in queues & agent.queues)
         if not lines:
             return set()
-        rows = [{"queue": queue, "agent": agent} for queue, agent in lines]
+        rows = [{"queue": queue, "agent": agent, "trusted_only": is_set} for queue, agent, is_set in lines]
         limit = max(listeners.values(), default=0) + LOOKAHEAD
         return {id for (id,) in await self._db.run("wakes.next", rows=rows, limit=limit)}

@@ -5,13 +5,15 @@
 (agents.endpoint_id || ':' || coalesce(agents.attached_at, 0));
 
 -- name: agents
+-- An agent whose checker has died could finish nothing.
 select agents.name, {wakes.launch}, agents.repository, has_tools, coalesce(attached_at, 0),
-       coalesce(status, 'is idle') = 'is idle', todos.id is not null, {holders.awaits_steps}, tokens.queues,
+       coalesce(status, 'is idle') = 'is idle', todos.id is not null, {holders.awaits_steps},
+       agents.name in {checks.agents}, tokens.queues,
        (select true from wakes where launch = {wakes.launch} and is_unproductive limit 1), {now}
 from agents
 left join tokens on tokens.name = agents.token
 left join todos on {holders.is_last_claim}
-where endpoint_id is not null;
+where endpoint_id is not null and agents.name not in {checks.agents_with_dead_checker};
 
 -- name: subscriptions
 select agent, topic from subscriptions
@@ -34,24 +36,24 @@ where name <> '_outbox' and {todos.has_room} and (
 
 -- fragment: next_assigned
 select id from todos
-where assignee = rows.agent and queue = rows.queue and {todos.claimable}
+where assignee = rows.agent and queue = rows.queue and {todos.claimable} and (trusted or not rows.trusted_only)
 order by priority desc, id
 limit (select :limit);
 
 -- fragment: next_unassigned
 select id from todos
-where rows.agent is null and assignee is null and queue = rows.queue and {todos.claimable}
+where rows.agent is null and assignee is null and queue = rows.queue and {todos.claimable} and (trusted or not rows.trusted_only)
 order by priority desc, id
 limit (select :limit);
 
 -- name: next [sqlite]
 -- The first todos of each queue that are assigned to this agent or, without an agent, to nobody.
-select next.id from {rows: queue text, agent text} join todos as next on next.id in ({wakes.next_assigned})
+select next.id from {rows: queue text, agent text, trusted_only boolean} join todos as next on next.id in ({wakes.next_assigned})
 union all
-select next.id from {rows: queue text, agent text} join todos as next on next.id in ({wakes.next_unassigned});
+select next.id from {rows: queue text, agent text, trusted_only boolean} join todos as next on next.id in ({wakes.next_unassigned});
 
 -- name: next [postgresql]
-select id from {rows: queue text, agent text}
+select id from {rows: queue text, agent text, trusted_only boolean}
 cross join lateral (({wakes.next_assigned}) union all ({wakes.next_unassigned})) as next;
 
 -- name: candidates
@@ -60,7 +62,7 @@ select id, queue, assignee, repository, created_by, claimed_at, coalesce(owner, 
   (select owner from todos as earlier where earlier.subject = todos.subject and earlier.id < todos.id and owner is not null
    order by earlier.subject desc, earlier.id desc limit 1),
   (select owner from todos as earlier where earlier.id = substr(todos.subject, 6))
-) end)
+) end), trusted
 from todos
 where id {in ids} and case when {todos.claimable} then true end
 order by priority desc, id;

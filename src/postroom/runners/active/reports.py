@@ -57,7 +57,8 @@ class Reports:
 
     async def count_proposals(self, run_id: str) -> int:
         """Return how many outcomes a run's agent has proposed, in all its turns."""
-        count, _ = await self.store.proposal(run_id)
+        [run] = await self.store.find("get", id=run_id)
+        count, _ = await self.store.proposal(run)
         return count
 
     async def renew(self, run: Run) -> ClaimState:
@@ -73,7 +74,7 @@ class Reports:
         if any(to_json(value) != to_json(getattr(run, key)) for key, value in progress):
             await self.store.observe(run.id, progress)
             self.scheduler.announce(run.runner)
-        count, proposal = await self.store.proposal(run.id)
+        count, proposal = await self.store.proposal(run)
         if proposal is None:
             return Directive(claim=claim)
         remarks = read_result(proposal.result).with_tests if run.is_review else []
@@ -124,7 +125,7 @@ class Reports:
         return report.model_copy(update={"outcome": "asked", "note": plan.question})
 
     async def _outcome(self, run: Run, report: Report) -> Outcome:
-        _, proposal = await self.store.proposal(run.id)
+        _, proposal = await self.store.proposal(run)
         accepted = proposal if proposal and not run.taken_by and proposal.outcome == report.outcome else None
         branch = report.branch or next(iter(report.other_branches), None)
         observed = {"summary": report.note, "branch": branch, "session": report.session}
@@ -149,7 +150,7 @@ class Reports:
             return Invalid(fault, hint="call `complete` again, with the whole plan as a short text in `result`")
         redactor = await self._secrets.redactor(stored)
         redacted = {"note": redactor.text(outcome.note), "result": redactor.value(outcome.result)}
-        if await self.store.propose(run.id, outcome.model_copy(update=redacted)):
+        if await self.store.propose(stored, outcome.model_copy(update=redacted)):
             return None
         hint = "use the lease_id of the latest task; if you did, the todo was taken back: end your turn"
         return Conflict(f"todo {outcome.id} is not yours under this lease_id", hint=hint)

@@ -14,6 +14,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.db import Change, Database
 from postroom.core.ids import new_id
 from postroom.errors import PostroomError
+from postroom.queue.checks.checkers import Checkers
 from postroom.queue.todos.notices import Notices
 from postroom.queue.todos.service import Todos
 from postroom.queue.waking import model as waking
@@ -36,6 +37,7 @@ class Hooks:
         todos: Todos,
         notices: Notices,
         missed_stops: MissedStops,
+        checkers: Checkers,
     ) -> None:
         self.db = db
         self.agents = agents
@@ -43,6 +45,7 @@ class Hooks:
         self.todos = todos
         self.notices = notices
         self.missed_stops = missed_stops
+        self.checkers = checkers
         self.origins: dict[str, Origin] = {}
         """Where each session runs. To look that up can take longer than all the rest."""
         self.holders: set[str] = set()
@@ -101,12 +104,13 @@ class Hooks:
                 status = "is working" if session.working else "is idle"
                 await self.db.run("sessions.set_status", agent=caller.name, status=status)
                 self.db.signals.publish([Change(f"agent:{caller.name}")])
+                await self.checkers.follow_turns()
             return "\n\n".join(lines)
 
     async def _mention_work(self, caller: Caller, event: Event, session: Session) -> list[str]:
         """Ask once about a todo that is not finished when a turn ends; else say once that a queue has work."""
         if event == "Stop":
-            held = await self.todos.held_without_steps(caller)
+            held = await self.todos.held_without_waits(caller)
             if not held or held[0].lease_id in session.mentioned:
                 return []
             session.mentioned = [held[0].lease_id]

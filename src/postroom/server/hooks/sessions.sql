@@ -33,6 +33,7 @@ select name from queues
 where {todos.has_room} and name <> '_outbox' and exists (
     select 1 from todos
     where queue = queues.name and {todos.claimable} and (assignee is null or assignee = :agent)
+      and (trusted or :agent not in {checks.agents})
   )
   and not exists (select 1 from subscriptions where kind = 'queue' and topic = queues.name and agent = :agent)
 order by name;

@@ -23,6 +23,8 @@ class _Taker(NamedTuple):
     awaits: str | None
     has_given_up: bool
     ignored_notices: int
+    has_dead_checker: bool
+    needs_approval: bool
 
 
 async def explain_wait(db: Database, todo_id: str, queue: str) -> list[str]:
@@ -40,6 +42,10 @@ async def find_stalled_agents(db: Database) -> list[Problem]:
 def _describe(taker: _Taker, queue: str) -> str:
     if taker.allowed_queues and not matches_queue(json.loads(taker.allowed_queues), queue):
         return "has a token that may not use this queue"
+    if taker.has_dead_checker:
+        return "has lost its checker, and has to be started again"
+    if taker.needs_approval:
+        return "is woken for it only after `postroom todo approve`, since its work is checked"
     if taker.holds_todo and taker.status in (None, "is working"):
         return "works on another todo"
     if not taker.is_attached:

@@ -5,7 +5,9 @@ select takers.name, token is not null, endpoint_id is not null, tokens.queues, c
          select 1 from attempts
          where todo_id = :id and attempts.owner = agents.name and ended_at >= attached_at and {wakes.was_given_up}
        ),
-       (select count(*) from wakes where launch = {wakes.launch} and is_unproductive and wakes.state <> 'open')
+       (select count(*) from wakes where launch = {wakes.launch} and is_unproductive and wakes.state <> 'open'),
+       takers.name in {checks.agents_with_dead_checker},
+       takers.name in {checks.agents} and not (select trusted from todos where id = :id)
 from (
   select assignee as name from todos where id = :id and assignee is not null
   union all
@@ -42,4 +44,9 @@ from agents
 join todos on {holders.is_last_claim}
 where endpoint_id is not null and status = 'is idle' and status_since < {now} - :idle_ms and claimed_at < {now} - :idle_ms
   and {holders.awaits} is null
+union all
+select agent, 'the checker of ' || agent || ' has died', 'it gets no todos until it is started again', seen_at,
+       'postroom run --name ' || agent || ' --check … -- PROGRAM'
+from {checks.current}
+where is_dead
 order by 1;

@@ -22,7 +22,7 @@ async def watch(
             is_new = topic != "message"  # what happens to a message is also published for each recipient
             if (
                 is_new
-                and topic not in (OUTBOX, "schedule")
+                and topic not in (OUTBOX, "schedule", "check", "checker")
                 and may_see
                 and all(value in names for names, value in wanted if names)
             ):

@@ -1,14 +1,14 @@
-"""A run's diff, split into files and blocks of lines for display."""
+"""A diff, split into files and blocks of lines for display."""
 
 import re
 from dataclasses import dataclass, field
 from itertools import groupby
 
+from postroom.git.patches import MAX_SHOWN_BYTES, Diff
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
 from postroom.sandbox.redaction import Redactor
 
-MAX_DIFF_BYTES = 256 * 1024
 LINE_KINDS = {"+": "added", "-": "removed", "@": "hunk"}
 
 
@@ -35,15 +35,18 @@ def read_changes(run: Run, redactor: Redactor | None = None) -> Changes:
     if run.repository is None:
         return Changes(error="this run was recorded without its commits")
     try:
-        diff = Checkout(run.repository).diff(run, limit=MAX_DIFF_BYTES)
+        diff = Checkout(run.repository).diff(run, limit=MAX_SHOWN_BYTES)
     except OSError as error:
         if run.machine:
             return Changes(error=f"{error} (the run was on {run.place})")
         return Changes(error=str(error))
     if not diff:
         return Changes()
-    text = (redactor or Redactor([])).text(diff.patch)
-    files = [_parse_file(patch) for patch in re.split(r"^diff --git ", text, flags=re.MULTILINE)[1:]]
+    return parse_diff(diff._replace(patch=(redactor or Redactor([])).text(diff.patch)))
+
+
+def parse_diff(diff: Diff) -> Changes:
+    files = [_parse_file(patch) for patch in re.split(r"^diff --git ", diff.patch, flags=re.MULTILINE)[1:]]
     return Changes(files=files, truncated=diff.truncated)
 
 

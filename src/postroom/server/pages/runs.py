@@ -10,10 +10,11 @@ from fastapi.responses import FileResponse, Response, StreamingResponse
 from postroom.core.fields import AgentName, Id, to_datetime
 from postroom.core.text import printable
 from postroom.errors import NotFound, Unauthenticated, Unavailable
+from postroom.git.patches import MAX_SHOWN_BYTES
 from postroom.issues.results import opinions_of, summary_of
 from postroom.runners.model import Run, RunnerView
 from postroom.runners.status.logs import LogChunk, readable
-from postroom.server.pages.diff import MAX_DIFF_BYTES, read_changes
+from postroom.server.pages.diff import read_changes
 from postroom.server.pages.view import HEADERS, Form, View, Visit, router
 
 PAGE_SIZE = 25
@@ -99,7 +100,7 @@ async def show_diff(view: Visit, id: Id) -> Response:
     """Show the changes against the base. The page is not live, because each diff scans the whole workspace."""
     run = await view.services.runners.get_visible(view.caller, id)
     changes = await asyncio.to_thread(read_changes, run, await view.services.runners.redactor(run))
-    return await _show(view, run, "diff", changes=changes, limit=MAX_DIFF_BYTES, still=True)
+    return await _show(view, run, "diff", changes=changes, limit=MAX_SHOWN_BYTES, still=True)
 
 
 @router.get("/runs/{id}/check")

@@ -11,14 +11,17 @@ from pydantic_core import from_json
 
 from postroom.core.fields import Id
 from postroom.errors import PostroomError
+from postroom.git.patches import Diff
 from postroom.issues.model import FEEDBACK, REVIEW, WorkRequest
 from postroom.issues.results import opinions_of
 from postroom.issues.store import IssueStore
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Search, Text
 from postroom.server.monitoring.model import Status
+from postroom.server.pages.diff import Changes, parse_diff
 from postroom.server.pages.timeline import describe, draw_strip, fold
 from postroom.server.pages.view import HEADERS, Form, Visit, router
+from postroom.verify.reporting.summary import Summary
 
 STATES = ("waiting", "running", "failed", "dead", "done")
 TEXT = TypeAdapter(Text)
@@ -95,6 +98,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
         predecessors=[(each, from_json(each.result or "null")) for each in todo.after],
         dependents=await services.plans.dependents(caller, todo.id, DEPENDENTS + 1) if todo.linked else [],
         most_dependents=DEPENDENTS,
+        **await _describe_work(view, todo),
     )
 
 
@@ -109,6 +113,8 @@ async def change(view: Visit, id: Id, form: Form) -> Response:
             await todos.take_back(view.caller, id)
         case {"retry": _}:
             await todos.retry(view.caller, id)
+        case {"accept": _}:
+            await view.services.checks.accept(view.caller, id)
         case {"approve": event_id}:
             await view.services.blocking.approve(view.caller, id, event_id or None)
         case {"answer": text}:
@@ -132,6 +138,17 @@ async def show_payload(view: Visit, id: Id) -> Response:
     """Show the payload as it is stored."""
     todo = await view.services.todos.get(view.caller, id)
     return Response(todo.payload or "null", media_type="application/json", headers=HEADERS)
+
+
+async def _describe_work(view: Visit, todo: Todo) -> dict[str, Any]:
+    """Return the report of a todo's check, its diff, and the warnings that the report does not show."""
+    report = await view.services.checks.read_report(todo)
+    shown = [line.on_one_line for line in Summary(report.findings).lines] if report else []
+    return {
+        "report": report,
+        "changes": parse_diff(Diff(report.diff, report.is_diff_cut)) if report else Changes(),
+        "other_warnings": [warning for warning in todo.work.warnings if warning not in shown] if todo.work else [],
+    }
 
 
 def _beyond_summary(result: Any) -> Any:

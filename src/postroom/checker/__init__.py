@@ -1,0 +1,1 @@
+"""`postroom run --check` and `--worktree`: the parts that run beside an agent in the user's terminal."""

@@ -1,0 +1,111 @@
+"""Answers the daemon's requests: records the files at a claim, and judges them at a completion."""
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import asdict, replace
+from typing import Any
+
+from postroom.checker.connection import Connection
+from postroom.checker.folder import AgentFolder
+from postroom.checker.jobs import Jobs
+from postroom.checker.launch import Launch
+from postroom.checker.neighbours import warn_of_neighbours
+from postroom.checker.submission import Submission
+from postroom.checker.verdicts import Judgement, judge, send_back_for_merge
+from postroom.core.check_requests import CheckRequest, Start
+from postroom.core.repository import repository_name
+from postroom.core.work import Work
+from postroom.git.patches import MAX_SHOWN_BYTES, compare
+from postroom.git.repository import GitError, Repository
+from postroom.git.uncommitted import UnresolvedConflicts
+from postroom.sandbox.redaction import Redactor
+from postroom.standalone.local_copy import read_secret_files
+
+_EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
+
+
+class Answers:
+    """The files of a request are read once, when it is first seen. Its check may run much later."""
+
+    def __init__(
+        self, launch: Launch, connection: Connection, jobs: Jobs, *, find_folder: Callable[[str | None], AgentFolder]
+    ) -> None:
+        self._launch = launch
+        self._connection = connection
+        self._jobs = jobs
+        self._find_folder = find_folder
+        self._answered: set[str] = set()
+        self.submissions: dict[str, Submission] = {}
+        """By the id of each request that has no answer yet."""
+
+    def follow(self, requests: Sequence[CheckRequest]) -> None:
+        """Answer what can be answered now, and forget the requests that are gone."""
+        ids = {request.id for request in requests}
+        self._answered &= ids
+        self.submissions = {id: submission for id, submission in self.submissions.items() if id in ids}
+        for request in requests:
+            if request.id not in self._answered and self._try_to_answer(request):
+                self._answered.add(request.id)
+                self.submissions.pop(request.id, None)
+
+    def _try_to_answer(self, request: CheckRequest) -> bool:
+        if request.kind == "start":
+            self._record_start(request)
+            return True
+        work = Work(agent=request.agent, verdict="unchecked", check=self._launch.shown_command)
+        try:
+            answer = self._judge(request, work)
+        except UnresolvedConflicts as error:
+            answer = _as_json(Judgement(replace(work, verdict="failed", summary=str(error)), str(error), True))
+        except OSError as error:
+            work = replace(work, summary=Redactor(self._launch.secrets).text(str(error)))
+            answer = _as_json(Judgement(work, work.describe()))
+        if answer:
+            self._connection.answer(request.id, answer)
+        return bool(answer)
+
+    def _record_start(self, request: CheckRequest) -> None:
+        with suppress(OSError):  # the work is then measured from the agent's launch
+            folder = self._find_folder(request.directory)
+            start = folder.read_files()
+            folder.fetch_predecessors(request)  # so that the claim's command can merge them
+            self._connection.record_start(request.id, start)
+
+    def _judge(self, request: CheckRequest, work: Work) -> dict[str, Any] | None:
+        """Return None while the check runs."""
+        launch = self._launch
+        if request.id not in self.submissions:
+            at_launch = Start(commit=launch.head, head=launch.head, time=launch.time)
+            self.submissions[request.id] = self._find_folder(request.directory).submit(request, at_launch)
+        submission = self.submissions[request.id]
+        work = replace(
+            work,
+            directory=str(submission.root),
+            clone=str(Repository(submission.root).main_folder),
+            repository=repository_name(submission.root),
+            branch=submission.branch,
+            commit=submission.commit,
+            is_uncommitted=submission.commit != submission.head,
+        )
+        if not request.is_repeated and (refusal := send_back_for_merge(submission, work)):
+            return _as_json(refusal)
+        result = self._jobs.result_of(submission)
+        if result is None:
+            return None
+
+        warnings = [warn_of_neighbours(self._connection.list_agents(), name=request.agent, root=submission.root)]
+        if result.report and not AgentFolder(submission.root).has_tree(submission.tree):
+            warnings.append(_EDITED)
+        judgement = judge(submission, result, replace(work, warnings=list(filter(None, warnings))))
+        git = Repository(submission.root)
+        findings = [asdict(finding) for finding in judgement.findings]
+        report: dict[str, Any] = {"findings": findings, "base": submission.base.commit}
+        redactor = Redactor(launch.secrets | read_secret_files(git))
+        with suppress(GitError):  # a huge diff may take too long
+            diff = compare(git, submission.base.commit, submission.commit, MAX_SHOWN_BYTES)
+            report |= {"diff": redactor.text(diff.patch), "is_diff_cut": diff.truncated}
+        return _as_json(judgement) | {"report": report}
+
+
+def _as_json(judgement: Judgement) -> dict[str, Any]:
+    return {"work": asdict(judgement.work), "text": judgement.text, "is_refused": judgement.is_refused}

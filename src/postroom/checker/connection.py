@@ -1,0 +1,41 @@
+"""A checker's calls to the daemon. They name no agent, so they are not taken for its work."""
+
+from dataclasses import asdict
+from typing import Any
+
+from pydantic import TypeAdapter
+
+from postroom.core.address import find_daemon
+from postroom.core.check_requests import Duties, Start
+from postroom.core.request import call_anonymously
+from postroom.core.text import clean
+
+_DUTIES = TypeAdapter(Duties)
+
+
+class Connection:
+    """Each method raises a PostroomError, which is Unavailable while the daemon is away."""
+
+    def __init__(self, checker_id: str) -> None:
+        self._path = f"/v1/checkers/{checker_id}"
+
+    def await_duties(self, known_version: str, wait_s: float) -> Duties:
+        return _DUTIES.validate_python(self._call("GET", self._path, version=known_version, wait_s=wait_s))
+
+    def record_start(self, request_id: str, start: Start) -> None:
+        self._call("PUT", f"{self._path}/starts/{request_id}", asdict(start))
+
+    def answer(self, request_id: str, answer: dict[str, Any]) -> None:
+        self._call("PUT", f"{self._path}/answers/{request_id}", answer)
+
+    def mail_turn_failure(self, turn: int, text: str) -> None:
+        self._call("POST", f"{self._path}/turn-failures", {"turn": turn, "text": text})
+
+    def list_agents(self) -> list[dict[str, Any]]:
+        return list(self._call("GET", "/v1/agents"))
+
+    def unregister(self) -> None:
+        self._call("DELETE", self._path)
+
+    def _call(self, method: str, path: str, body: Any = None, **query: Any) -> Any:
+        return call_anonymously(find_daemon(), method, path, clean(body), **query)

@@ -1,0 +1,65 @@
+"""Runs checks in threads, for as long as somebody wants their results."""
+
+import logging
+import threading
+from collections.abc import Callable, Collection
+from contextlib import suppress
+
+from postroom.checker.running import CheckRunner, Result
+from postroom.checker.submission import Submission
+from postroom.sandbox.cleanup import GRACE_S
+from postroom.sandbox.model import Interrupted
+
+logger = logging.getLogger(__name__)
+
+
+class _Job(threading.Thread):
+    def __init__(self, runner: CheckRunner, submission: Submission, on_end: Callable[[], None]) -> None:
+        super().__init__(daemon=True)
+        self._runner = runner
+        self._submission = submission
+        self._on_end = on_end
+        self.cancelled = threading.Event()
+        self.result: Result | None = None
+
+    def run(self) -> None:
+        try:
+            with suppress(Interrupted):
+                self.result = self._runner.run(self._submission, self.cancelled.is_set)
+        except Exception as error:  # the agent must not wait for ever
+            logger.exception("a check has failed")
+            self.result = Result(obstacle=f"Postroom has failed: {error!r}")
+        self._on_end()
+
+
+class Jobs:
+    """One job for each submission. Requests for the same files share it."""
+
+    def __init__(self, runner: CheckRunner, *, on_end: Callable[[], None]) -> None:
+        self._runner = runner
+        self._on_end = on_end
+        self._jobs: dict[object, _Job] = {}
+        self._ending: list[_Job] = []
+
+    def result_of(self, submission: Submission) -> Result | None:
+        """Return None while the check runs. The first call starts it."""
+        if submission.is_untouched:
+            return Result()
+        if submission.key not in self._jobs:
+            self._jobs[submission.key] = _Job(self._runner, submission, self._on_end)
+            self._jobs[submission.key].start()
+        return self._jobs[submission.key].result
+
+    def keep_only(self, submissions: Collection[Submission]) -> None:
+        """End the other checks, and forget their results."""
+        for key in self._jobs.keys() - {submission.key for submission in submissions}:
+            job = self._jobs.pop(key)
+            job.cancelled.set()
+            self._ending.append(job)
+        self._ending = [job for job in self._ending if job.is_alive()]
+
+    def close(self) -> None:
+        """End all checks, and wait until their commands are gone."""
+        self.keep_only([])
+        for job in self._ending:
+            job.join(3 * GRACE_S)

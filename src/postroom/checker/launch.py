@@ -1,0 +1,135 @@
+"""Start a checker for the agent program that this process is about to become."""
+
+import json
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from postroom.core.address import data_folder
+from postroom.core.ids import new_id
+from postroom.core.process import read_process
+from postroom.core.request import call
+from postroom.errors import Invalid, NotFound, Unavailable
+from postroom.git.repository import Git, GitError, Repository
+from postroom.sandbox.config import SandboxConfig
+from postroom.sandbox.redaction import Redactor, find_in_file
+from postroom.standalone.configuration import configure
+
+if TYPE_CHECKING:
+    from postroom.core.settings import Settings
+
+TIMEOUT_S = 60
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckOptions:
+    """What the person has asked for. It reaches the checker through a pipe, and never through the daemon."""
+
+    command: str
+    timeout_s: int | None
+    checks_turns: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class Launch(CheckOptions):
+    """What a checker is started with."""
+
+    id: str
+    program: str
+    """The id of the agent program's process."""
+    root: str
+    subfolder: str
+    """Where the command runs, relative to `root`."""
+    head: str
+    time: int
+    sandbox: SandboxConfig
+    """Only its limits and its data folder apply."""
+    secrets: dict[str, str]
+    at_once: int
+    """How many checks the machine runs at a time."""
+
+    @property
+    def shown_command(self) -> str:
+        """The command without any secret that it sets."""
+        return Redactor(self.secrets | find_in_file("--check", self.command.replace(" ", "\n"))).text(self.command)
+
+
+def require_repository(option: str) -> Repository:
+    """Return the checkout around the present folder, or raise Invalid."""
+    try:
+        git = Repository(Git(Path.cwd())("rev-parse", "--show-toplevel"))
+    except GitError as error:
+        reason = str(error).removeprefix("git rev-parse: fatal: ")
+        hint = "cd into a clone, or make one here: git init && git add . && git commit"
+        raise Invalid(f"{option} needs git, and cannot use {Path.cwd()}: {reason}", hint=hint) from None
+    if not git.resolve("HEAD"):
+        raise Invalid(f"{option} needs a commit, and {git.folder} has none", hint="git add . && git commit")
+    return git
+
+
+def start_checker(
+    options: CheckOptions, git: Repository, settings: "Settings | None", *, agent: str, variables: Mapping[str, str]
+) -> None:
+    """Leave a checker in the background, and register it. It ends after this process."""
+    program = read_process(os.getpid())
+    assert program
+    configuration = configure(git, settings)
+    sandbox = configuration.sandbox
+    launch = Launch(
+        **asdict(options),
+        id=new_id("ck"),
+        program=program.id,
+        root=str(git.folder),
+        subfolder="/".join(Path.cwd().relative_to(git.folder).parts),
+        head=git.resolve("HEAD"),
+        time=int(time.time()),
+        sandbox=replace(sandbox, command_limit_s=options.timeout_s or sandbox.command_limit_s),
+        secrets=configuration.environment.secrets,
+        at_once=(settings and settings.at_once) or max(1, (os.cpu_count() or 1) // 2),
+    )
+    log = data_folder() / "checkers" / f"{agent}.log"
+    log.parent.mkdir(0o700, parents=True, exist_ok=True)
+    # The shell exits at once, so the checker is no child of the agent program, which might end it or wait for it.
+    detach = ["/bin/sh", "-c", 'exec 3<&0; "$@" <&3 3<&- >&2 & echo $!', "sh"]
+    with (
+        log.open("w") as errors,
+        subprocess.Popen(
+            [*detach, sys.executable, "-P", "-m", "postroom.checker.process"],
+            env=variables,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=errors,
+            text=True,
+            start_new_session=True,
+        ) as shell,
+    ):
+        assert shell.stdin
+        assert shell.stdout
+        shell.wait(TIMEOUT_S)
+        checker = read_process(int(shell.stdout.readline()))
+        if checker is None:
+            raise Unavailable("the checker did not start", hint=f"cat {log}")
+        _register(launch, checker.id)
+        shell.stdin.write(json.dumps(asdict(launch)) + "\n")
+
+
+def _register(launch: Launch, process: str) -> None:
+    checker = {
+        "id": launch.id,
+        "program": launch.program,
+        "process": process,
+        "command": launch.shown_command,
+        "checks_turns": launch.checks_turns,
+    }
+    try:
+        call("POST", "/v1/checkers", checker)
+    except NotFound as error:
+        if error.field:
+            raise
+        hint = "restart it with this version of Postroom"
+        raise Unavailable("the daemon is too old for --check", hint=hint) from None

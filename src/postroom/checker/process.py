@@ -1,0 +1,114 @@
+"""The checker: a process beside one agent program, which alone has the check's command and the user's variables.
+
+It follows the state that the daemon shows it, so a restart of the daemon loses nothing. It ends after the program,
+once the last completion has its verdict.
+"""
+
+import logging
+import os
+import threading
+import time
+from contextlib import suppress
+from pathlib import Path
+
+from postroom.checker.answers import Answers
+from postroom.checker.connection import Connection
+from postroom.checker.folder import AgentFolder
+from postroom.checker.jobs import Jobs
+from postroom.checker.launch import Launch
+from postroom.checker.running import CheckRunner
+from postroom.checker.turns import TurnChecks
+from postroom.core.check_requests import Duties
+from postroom.core.process import find_process, read_directory
+from postroom.core.repository import find_root
+from postroom.errors import PostroomError, Unavailable
+from postroom.git.repository import GitError, Repository
+from postroom.sandbox.child_process import read_request
+from postroom.sandbox.config import SandboxConfig
+
+POLL_S = 20
+PAUSE_S = 0.5
+MAX_OUTAGE_S = 600
+"""How long a verdict waits for the daemon after the agent has ended."""
+
+logger = logging.getLogger(__name__)
+
+
+class Checker:
+    """One thread waits for the daemon's duties, and the main one acts on the latest."""
+
+    def __init__(self, launch: Launch) -> None:
+        self._launch = launch
+        self._home = Repository(launch.root)
+        self._connection = Connection(launch.id)
+        self._changed = threading.Event()
+        self._duties = Duties(version="", requests=[], turn=0, is_in_turn=False, holds_todo=False)
+        self._reached_at = time.monotonic()
+
+        self._jobs = Jobs(CheckRunner(launch), on_end=self._changed.set)
+        self._answers = Answers(launch, self._connection, self._jobs, find_folder=self._find_folder)
+        self._turns = None
+        if launch.checks_turns:
+            self._turns = TurnChecks(self._connection, self._jobs, self._find_folder(None))
+
+    def run(self) -> None:
+        listener = threading.Thread(target=self._listen, daemon=True)
+        listener.start()
+        try:
+            while listener.is_alive() and (find_process(self._launch.program) or self._owes_verdict()):
+                self._changed.wait(PAUSE_S)
+                self._changed.clear()
+                with suppress(Unavailable):  # each step is repeated until the daemon has its result
+                    self._follow(self._duties)
+        finally:
+            self._jobs.close()
+        with suppress(PostroomError):  # the daemon also notices that this process has ended
+            self._connection.unregister()
+
+    def _listen(self) -> None:
+        """Ends if the daemon no longer knows this checker, or its token."""
+        while True:
+            try:
+                self._duties = self._connection.await_duties(self._duties.version, POLL_S)
+                self._reached_at = time.monotonic()
+                self._changed.set()
+            except Unavailable:
+                time.sleep(PAUSE_S)
+
+    def _owes_verdict(self) -> bool:
+        """The program may have proposed a completion in its last moment."""
+        duties = self._duties
+        try:
+            duties = self._connection.await_duties("", 0)
+        except Unavailable:
+            if time.monotonic() > self._reached_at + MAX_OUTAGE_S:
+                return False
+        return any(request.kind == "completion" for request in duties.requests)
+
+    def _follow(self, duties: Duties) -> None:
+        self._answers.follow(duties.requests)
+        wanted = list(self._answers.submissions.values())
+        if self._turns:
+            try:
+                self._turns.follow(duties, self._find_folder(None))
+            except OSError as error:
+                logger.warning("a turn is not checked: %s", error)
+            if self._turns.submission:
+                wanted.append(self._turns.submission)
+        self._jobs.keep_only(wanted)
+
+    def _find_folder(self, directory: str | None) -> AgentFolder:
+        """Return the worktree from which the agent has called, or in which its program is. No other clone counts."""
+        program = find_process(self._launch.program)
+        for candidate in (directory, program and read_directory(program.pid)):
+            if candidate and os.path.isabs(candidate):
+                root = find_root(Path(candidate).resolve())
+                with suppress(GitError):
+                    if root == self._home.folder or Repository(root).git_dir == self._home.git_dir:
+                        return AgentFolder(root)
+        return AgentFolder(self._home.folder)
+
+
+if __name__ == "__main__":
+    values = read_request()
+    Checker(Launch(**values | {"sandbox": SandboxConfig(**values["sandbox"])})).run()

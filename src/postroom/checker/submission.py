@@ -1,0 +1,40 @@
+"""What an agent has submitted: its files as a commit, and the part of them that is its own work."""
+
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from postroom.core.check_requests import Handover
+from postroom.verify.evidence.model import Base
+
+
+@dataclass(frozen=True, kw_only=True)
+class Submission:
+    """A folder's files at one moment, and what they are compared with."""
+
+    root: Path
+    commit: str
+    """HEAD, or a commit that Postroom has made if some files are not committed."""
+    tree: str
+    head: str
+    branch: str | None
+    base: Base
+    """The files without the agent's own work: the todo's start, joined with what it has merged or rebased onto."""
+    reference: Base
+    """A failure is old only if this commit has it too."""
+    is_untouched: bool = False
+    """The files are as at the start, and no predecessor's work has to be tested with them."""
+    has_own_work: bool = True
+    joins_work: bool = False
+    """The files are a new combination of earlier commits."""
+    has_untested_predecessor: bool = False
+    lacking: list[Handover] = field(default_factory=list)
+    """The predecessors whose work the files lack."""
+    patch_command: str = ""
+    """Adds that work without writing to the git directory."""
+    warnings: list[str] = field(default_factory=list)
+    wants_evidence: bool = True
+
+    @property
+    def key(self) -> tuple[object, ...]:
+        """Equal for submissions on which the same runs are performed."""
+        return self.root, self.tree, self.base, self.reference, self.has_untested_predecessor, self.wants_evidence

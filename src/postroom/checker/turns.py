@@ -1,0 +1,67 @@
+"""`--check-turns`: check the turns in which an agent has changed files without a todo."""
+
+from postroom.checker.connection import Connection
+from postroom.checker.folder import AgentFolder
+from postroom.checker.jobs import Jobs
+from postroom.checker.submission import Submission
+from postroom.checker.verdicts import describe_failure
+from postroom.core.check_requests import Duties, Start
+
+
+class TurnChecks:
+    """Compares the end of each turn with its beginning, so the agent is not blamed for what its person has edited."""
+
+    def __init__(self, connection: Connection, jobs: Jobs, folder: AgentFolder) -> None:
+        self._connection = connection
+        self._jobs = jobs
+        self._turn = 0
+        self._is_in_turn = False
+        self._before: Start | None = folder.read_files()
+        """The files that the next check compares with. None during a turn with a todo."""
+        self.submission: Submission | None = None
+        """What is being checked."""
+
+    def follow(self, duties: Duties, folder: AgentFolder) -> None:
+        """Take the next step for the agent's present turn."""
+        if duties.turn != self._turn:
+            self._begin_turn(duties, folder)
+        if duties.holds_todo or any(request.todo_id for request in duties.requests):
+            self._before = None
+            self.submission = None
+        if self._is_in_turn and not duties.is_in_turn:
+            self._end_turn(folder)
+        if self.submission:
+            self._report(self.submission)
+
+    def _begin_turn(self, duties: Duties, folder: AgentFolder) -> None:
+        """The work of a turn whose check has not finished is checked with this one's, unless a person has edited."""
+        unfinished = self.submission
+        has_missed_end = self._is_in_turn
+        self._turn = duties.turn
+        self._is_in_turn = True
+        self.submission = None
+        if self._before and (has_missed_end or not duties.is_in_turn):
+            return
+        files = folder.read_files()
+        if not (unfinished and folder.git.tree_of(files.commit) == unfinished.tree):
+            self._before = files
+
+    def _end_turn(self, folder: AgentFolder) -> None:
+        self._is_in_turn = False
+        files = folder.read_files()
+        if self._before and folder.git.tree_of(self._before.commit) != folder.git.tree_of(files.commit):
+            self.submission = folder.submit_turn(self._before, files)
+        else:
+            self._before = files
+
+    def _report(self, submission: Submission) -> None:
+        result = self._jobs.result_of(submission)
+        if result is None:
+            return
+        folder = AgentFolder(submission.root)
+        files = folder.read_files()
+        if result.has_new_failure and folder.git.tree_of(files.commit) == submission.tree:
+            text = describe_failure(result, f"the files in {submission.root}")
+            self._connection.mail_turn_failure(self._turn, text)
+        self.submission = None
+        self._before = files

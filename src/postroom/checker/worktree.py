@@ -1,0 +1,75 @@
+"""`postroom run --worktree`: an ordinary git worktree for an agent, with a copy of what is installed in the clone."""
+
+import os
+from collections.abc import Callable
+from pathlib import Path
+
+from postroom.errors import Conflict
+from postroom.git.files import delete, locked
+from postroom.git.limits import some_of
+from postroom.git.repository import GitError, Repository
+from postroom.verify.environment.installed import copy_installed, list_ignored, list_installed
+from postroom.verify.environment.relocation import Relocation
+
+BRANCH_PREFIX = "agent/"
+_UNFINISHED = "postroom-copying"
+"""In a worktree's git directory, until its copy is whole."""
+
+
+def provide_worktree(clone: Repository, name: str, *, say: Callable[[str], None]) -> Repository:
+    """Make the worktree and the branch for an agent's name, or return the ones that it has."""
+    branch = BRANCH_PREFIX + name
+    usual_folder = clone.main_folder.with_name(f"{clone.main_folder.name.removesuffix('.git')}-{name}")
+    try:
+        with locked(clone.git_dir):  # `git worktree add` fails beside another one
+            folder = _find_worktree(clone, branch, usual_folder)
+            worktree = Repository(folder or usual_folder)
+            if folder is None:
+                _add_worktree(clone, branch, worktree)
+        if _own_git_dir(worktree).joinpath(_UNFINISHED).exists():
+            _copy_environment(clone, worktree, say)
+    except GitError as error:
+        raise Conflict(f"there is no worktree for {name}: {error}", hint="git worktree list") from None
+
+    say(f"{name} works in {worktree.folder}, on {worktree.query('branch', '--show-current') or 'a detached HEAD'}.")
+    if folder is None:
+        say(f"Postroom never deletes it. To do that: git worktree remove {worktree.folder}")
+        if clone.using(GIT_OPTIONAL_LOCKS="0").query("status", "--porcelain", "--untracked-files=no"):
+            say(f"It lacks the uncommitted changes in {clone.folder}.")
+    if missing := int(worktree("rev-list", "--count", f"HEAD..{clone.resolve('HEAD')}")):
+        say(f"It lacks {missing:,} commit{'s' if missing > 1 else ''} of {clone.folder}.")
+    return worktree
+
+
+def _find_worktree(clone: Repository, branch: str, usual_folder: Path) -> Path | None:
+    """The agent may have switched its branch, and the user may have moved its folder."""
+    if (usual_folder / ".git").is_file() and Repository(usual_folder).git_dir == clone.git_dir:
+        return usual_folder
+    folder = clone("for-each-ref", "--format=%(worktreepath)", f"refs/heads/{branch}")
+    return Path(folder) if folder and os.path.isdir(folder) else None
+
+
+def _add_worktree(clone: Repository, branch: str, worktree: Repository) -> None:
+    folder = str(worktree.folder)
+    if os.path.lexists(folder):
+        hint = "move it away, or choose another --name"
+        raise Conflict(f"{folder} exists, and is no worktree of {clone.main_folder}", hint=hint)
+    if clone.resolve(f"refs/heads/{branch}"):
+        clone("worktree", "add", "--force", folder, branch)  # git still lists a folder that was deleted by hand
+    else:
+        clone("worktree", "add", "--force", "-b", branch, folder, "HEAD")
+    _own_git_dir(worktree).joinpath(_UNFINISHED).touch()
+
+
+def _copy_environment(clone: Repository, worktree: Repository, say: Callable[[str], None]) -> None:
+    installed = list_installed(clone, clone, clone.resolve("HEAD"))
+    for path in list_ignored(worktree):  # what an interrupted copy has left
+        delete(worktree.folder / path)
+    copy_installed(installed, Relocation({clone.folder, installed.origin}, worktree.folder), worktree.folder)
+    _own_git_dir(worktree).joinpath(_UNFINISHED).unlink()
+    if installed.left_out:
+        say(f"Not copied into the worktree: {some_of(installed.left_out)}")
+
+
+def _own_git_dir(worktree: Repository) -> Path:
+    return Path(worktree("rev-parse", "--absolute-git-dir"))

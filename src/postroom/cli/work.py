@@ -1,0 +1,33 @@
+"""How commands show a todo's verdict, and where its work is."""
+
+from typing import TYPE_CHECKING, Any
+
+from postroom.cli import output
+
+if TYPE_CHECKING:
+    from postroom.core.work import Work
+
+
+def read_work(holder: dict[str, Any]) -> "Work | None":
+    """Return the work of a todo, a step or an agent. Daemons up to 0.7 send none."""
+    if not holder.get("work"):
+        return None
+    from postroom.core.work import Work  # few todos have any, and dataclasses are slow to import
+
+    return Work.from_json(holder["work"])
+
+
+def label_of(holder: dict[str, Any]) -> str | None:
+    work = read_work(holder)
+    return work.label if work else None
+
+
+def has_check(holder: dict[str, Any]) -> bool:
+    work = read_work(holder)
+    return bool(work and work.check)
+
+
+def draw_work(holder: dict[str, Any]) -> list[str]:
+    """Return a block with the verdict, each warning and the place, if there is any."""
+    work = read_work(holder)
+    return [output.indent(work.describe())] if work else []

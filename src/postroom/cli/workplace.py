@@ -1,0 +1,78 @@
+"""The options `--worktree` and `--check` of `postroom run`."""
+
+import math
+import os
+import re
+from functools import partial
+from pathlib import Path
+
+import click
+
+from postroom.checker.launch import CheckOptions, require_repository, start_checker
+from postroom.checker.neighbours import warn_of_neighbours
+from postroom.cli import output
+from postroom.cli.command import WrongUsage
+from postroom.cli.serve import has_settings, load_settings
+from postroom.core.address import data_folder
+from postroom.core.request import call
+
+_BRANCH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
+_say = partial(click.echo, err=True)
+
+
+class Workplace:
+    """Where an agent works, and what checks its work. Wrong options are refused before anything is started."""
+
+    def __init__(
+        self, *, name: str | None, check: str | None, checks_turns: bool, timeout_s: float | None, has_worktree: bool
+    ) -> None:
+        if check is None and (checks_turns or timeout_s is not None):
+            option = "--check-turns" if checks_turns else "--check-timeout"
+            raise WrongUsage(f"{option} needs --check", hint=f"postroom run --check pytest {option} …")
+        if check is not None and not check.strip():
+            raise WrongUsage("--check needs the command that runs your tests", hint="postroom run --check pytest …")
+        if timeout_s == 0:
+            raise WrongUsage("--check-timeout must be at least a second")
+        if has_worktree and not (name and _BRANCH_NAME.fullmatch(name)):
+            hint = "postroom run --name ann --worktree …"
+            raise WrongUsage("--worktree needs a --name of letters, digits, dots, dashes and underscores", hint=hint)
+        self._worktree_name = name if has_worktree else None
+        self._git = require_repository("--worktree" if check is None else "--check")
+        self._options = None
+        if check:
+            limit_s = math.ceil(timeout_s) if timeout_s else None
+            self._options = CheckOptions(command=check.strip(), timeout_s=limit_s, checks_turns=checks_turns)
+        self._settings = load_settings({}) if check and has_settings() else None
+        self._variables: dict[str, str] = {}
+
+    def enter(self) -> None:
+        """Move this process into the worktree. Call this before the process becomes an agent."""
+        if self._worktree_name:
+            self._enter_worktree(self._worktree_name)
+        self._variables = dict(os.environ)
+
+    def start_checker(self, agent: str, *, sees_turns: bool) -> None:
+        options = self._options
+        if options is None:
+            return
+        start_checker(options, self._git, self._settings, agent=agent, variables=self._variables)
+        _say(f"{agent}'s work is checked with `{options.command}`, which runs its code with your rights, unasked.")
+        if warning := warn_of_neighbours(call("GET", "/v1/agents"), name=agent, root=self._git.folder):
+            output.warn(f"{warning}. To keep them apart, add --worktree.")
+        if options.checks_turns and not sees_turns:
+            output.warn("this program has no hooks, so --check-turns sees its turns only in tmux.")
+
+    def _enter_worktree(self, name: str) -> None:
+        from postroom.checker.worktree import provide_worktree  # slow to load
+        from postroom.standalone.local_variables import variables_for_worktree
+
+        clone = self._git
+        subfolder = Path.cwd().relative_to(clone.folder)
+        self._git = provide_worktree(clone, name, say=_say)
+        if "POSTROOM_DATA" in os.environ:
+            os.environ["POSTROOM_DATA"] = str(data_folder().absolute())
+        if self._git.folder != clone.folder:
+            os.environ.update(variables_for_worktree(os.environ, clone=clone.folder, worktree=self._git.folder))
+        folder = self._git.folder / subfolder
+        os.chdir(folder if folder.is_dir() else self._git.folder)
+        os.environ["PWD"] = os.getcwd()

@@ -1,0 +1,65 @@
+"""HTTP for the checkers that `postroom run --check` starts. A checker is no agent, so it calls with a token alone."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Query, Request
+
+from postroom.core.auth.routes import Caller
+from postroom.core.check_requests import Duties, Start
+from postroom.core.fields import Id
+from postroom.core.http.http import StrictRoute, while_connected
+from postroom.core.http.services import services_of
+from postroom.queue.checks.checkers import Checkers
+from postroom.queue.checks.model import Answer, NewChecker, TurnFailure
+
+router = APIRouter(prefix="/v1/checkers", route_class=StrictRoute, tags=["checkers"])
+
+
+async def _checkers(request: Request) -> Checkers:
+    return services_of(request).find(Checkers)
+
+
+Service = Annotated[Checkers, Depends(_checkers)]
+
+
+@router.post("", status_code=204)
+async def register_checker(new: NewChecker, checkers: Service, caller: Caller) -> None:
+    """Hold back an agent's completions until this checker has judged them. Called by `postroom run --check`."""
+    await checkers.register(caller, new)
+
+
+@router.get("/{id}")
+async def await_duties(
+    id: Id,
+    checkers: Service,
+    caller: Caller,
+    request: Request,
+    version: str = "",
+    wait_s: Annotated[float, Query(ge=0, le=50)] = 0,
+) -> Duties:
+    """Long-poll until a checker's duties differ from those with this version."""
+    return await while_connected(request.receive, checkers.await_duties(caller, id, version, wait_s))
+
+
+@router.put("/{id}/starts/{request_id}", status_code=204)
+async def record_start(id: Id, request_id: Id, start: Start, checkers: Service, caller: Caller) -> None:
+    """Record the files from which the work on a todo begins."""
+    await checkers.record_start(caller, id, request_id, start)
+
+
+@router.put("/{id}/answers/{request_id}", status_code=204)
+async def record_answer(id: Id, request_id: Id, answer: Answer, checkers: Service, caller: Caller) -> None:
+    """Give the verdict on a completion, or the report for the `verify` tool."""
+    await checkers.record_answer(caller, id, request_id, answer)
+
+
+@router.post("/{id}/turn-failures", status_code=204)
+async def mail_turn_failure(id: Id, failure: TurnFailure, checkers: Service, caller: Caller) -> None:
+    """Tell the agent of a new failure after a turn without a todo."""
+    await checkers.mail_turn_failure(caller, id, failure)
+
+
+@router.delete("/{id}", status_code=204)
+async def unregister_checker(id: Id, checkers: Service, caller: Caller) -> None:
+    """Remove a checker whose agent has ended. The todos that the agent still holds return to their queues."""
+    await checkers.unregister(caller, id)

@@ -1,0 +1,229 @@
+"""The daemon's side of checkers: it hands out their requests, applies their verdicts, and notices when they die."""
+
+import asyncio
+import json
+from dataclasses import asdict, replace
+
+from postroom.agents.identity.service import Agents
+from postroom.agents.messages.store import MessageStore
+from postroom.core.auth.model import Caller
+from postroom.core.check_requests import MARKER, Duties, Start
+from postroom.core.db import Change, Row, Transaction
+from postroom.core.process import is_alive
+from postroom.core.text import clean
+from postroom.core.work import Work
+from postroom.errors import Conflict, NotFound
+from postroom.queue.checks.model import Answer, Check, Checker, NewChecker, TurnFailure
+from postroom.queue.checks.service import FIX_AND_REPEAT, Checks, mark_told, notice_for
+from postroom.queue.checks.store import CheckStore
+from postroom.queue.todos.changes import TodoChanges
+from postroom.queue.todos.proposals import Proposals
+from postroom.queue.todos.requests import Abandoned, Completion, Lease, Outcome
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.transitions import TodoTransaction
+from postroom.sandbox.cleanup import Marker, end_processes
+
+MAX_REFUSALS = 3
+MAX_TURN_MAILS = 3
+_CHOICE = "Answer to give the todo back to an agent, or complete it by hand: postroom todo accept {id}"
+
+
+class Checkers:
+    """Every step is safe to run on several daemons at once."""
+
+    def __init__(self, todos: Todos, agents: Agents, checks: Checks) -> None:
+        self._todos = todos
+        self._agents = agents
+        self._checks = checks
+        self._db = todos.db
+        self._store = CheckStore(todos.db)
+        self._follows_turns = False
+
+    async def register(self, caller: Caller, new: NewChecker) -> None:
+        """From now on, hold back the completions of the agent whose process is `new.program`."""
+        caller.check_not_run()
+        names = await self._agents.names_of([new.program])
+        if not names:
+            raise NotFound(f"no agent has the process {new.program}", field="program")
+        await self._agents.resolve(caller, names.pop())
+        if not await self._db.run("checks.add_checker", token=caller.token, **vars(new)):
+            raise Conflict("this agent has a checker already", field="program")
+        self._follows_turns |= new.checks_turns
+        await self._checks.refresh()
+
+    async def unregister(self, caller: Caller, id: str) -> None:
+        await self._remove(await self._get(caller, id))
+
+    async def await_duties(self, caller: Caller, id: str, known_version: str, wait_s: float) -> Duties:
+        """Return a checker's duties as soon as they differ from those that it knows."""
+        checker = await self._get(caller, id)
+        await self._db.run("checks.saw_checker", id=id)
+        if checker.agent:
+            self._agents.saw(checker.agent, working=False)
+
+        async def look() -> list[str]:
+            version, _, _ = await self._read_state(id)
+            return [] if version == known_version else [version]
+
+        await self._db.signals.wait(look, [f"checker:{id}"], wait_s)
+        version, checks, (turn, is_in_turn, holds_todo) = await self._read_state(id)
+        return Duties(
+            version=version,
+            requests=[await self._store.describe(check) for check in checks],
+            turn=turn,
+            is_in_turn=bool(is_in_turn),
+            holds_todo=bool(holds_todo),
+        )
+
+    async def record_start(self, caller: Caller, id: str, check_id: str, start: Start) -> None:
+        await self._get(caller, id)
+        answer = json.dumps(asdict(start))
+        repository = clean(start.repository)
+        await self._db.run("checks.answer_start", id=check_id, checker_id=id, answer=answer, repository=repository)
+        self._db.signals.publish([Change(f"check:{check_id}")])
+
+    async def record_answer(self, caller: Caller, id: str, check_id: str, answer: Answer) -> None:
+        """Store an answer, and end the attempt if that is what it means. A late or repeated one changes nothing."""
+        checker = await self._get(caller, id)
+        await self._apply(checker, check_id, answer)
+
+    async def mail_turn_failure(self, caller: Caller, id: str, failure: TurnFailure) -> None:
+        """Tell the agent, unless it has begun another turn or has been told too often."""
+        agent = (await self._get(caller, id)).agent
+
+        async def mail(tx: Transaction) -> list[Change]:
+            if not (agent and await tx.run("checks.count_turn_mail", id=id, turn=failure.turn, most=MAX_TURN_MAILS)):
+                return []
+            message = notice_for(agent, f"Your last turn has broken the check.\n{failure.text}")
+            message.idempotency_key = f"{id}:{failure.turn}"
+            return await MessageStore(tx).send(message)
+
+        self._db.signals.publish(await self._db.transaction(mail))
+
+    async def follow_turns(self) -> None:
+        """Let checkers know of the turns that have begun or ended."""
+        if self._follows_turns:
+            changed = await self._db.run("checks.follow_turns")
+            self._db.signals.publish(Change(f"checker:{id}") for (id,) in changed)
+
+    async def tick(self) -> None:
+        """Deal with dead checkers, withdraw the requests of lost leases, and mail what no call has collected."""
+        checkers = await self._checks.refresh()
+        for checker in checkers:
+            if checker.is_silent or is_alive(checker.process) is False:
+                await self._bury(checker)
+        self._follows_turns = any(checker.checks_turns for checker in checkers)
+        if self._follows_turns:
+            await self._db.run("checks.watch_panes")
+            await self.follow_turns()
+        if checkers:
+            self._todos.transitions.publish(await self._db.transaction(_withdraw))
+            self._db.signals.publish(await self._db.transaction(_mail_answers))
+
+    async def _get(self, caller: Caller, id: str) -> Checker:
+        for checker in await self._store.checkers(id=id):
+            if checker.token == caller.token:
+                return checker
+        raise NotFound(f"there is no checker {id}")
+
+    async def _read_state(self, id: str) -> tuple[str, list[Check], Row]:
+        rows = await self._db.run("checks.state", id=id)
+        if not rows:
+            raise NotFound(f"there is no checker {id}")
+        checks = await self._store.find("open", id=id)
+        newest = checks[-1].id if checks else ""
+        return ":".join(map(str, [*rows[0], len(checks), newest])), checks, rows[0]
+
+    async def _apply(self, checker: Checker, check_id: str, answer: Answer, *, question: str = "") -> None:
+        async def apply(tx: TodoTransaction) -> None:
+            for check in await CheckStore(tx).find("get", id=check_id):  # a proposal locks in this order too
+                await tx.run("checks.lock_lease", id=check.todo_id, lease_id=check.lease_id)
+            answered = await CheckStore(tx).find(
+                "answer",
+                id=check_id,
+                checker_id=checker.id,
+                verdict=answer.work.verdict,
+                answer=answer.model_dump_json(exclude={"report"}),
+                report=answer.report.model_dump_json() if answer.report else None,
+            )
+            for check in answered:
+                if check.kind == "completion":
+                    await self._judge(tx, check, answer, question)
+            tx.changes.append(Change(f"check:{check_id}"))
+
+        await self._todos.transaction(apply)
+
+    async def _judge(self, tx: TodoTransaction, check: Check, answer: Answer, question: str) -> None:
+        """Complete the todo, send it back, or ask the person."""
+        _, proposal = await Proposals(tx).latest(str(check.todo_id), check.lease_id)
+        assert proposal
+        lease = {"id": proposal.id, "lease_id": proposal.lease_id}
+        changes = TodoChanges(self._todos, tx)
+        if not answer.is_refused:
+            await changes.complete(Completion.of(proposal, answer.work))
+            await Proposals(tx).discard(proposal.id)
+            return
+        [(_, queue, *_)] = await tx.run("checks.set_work", work=answer.work.dump(), **lease)
+        [(refusals,)] = await tx.run("checks.refusals", todo_id=proposal.id, lease_id=proposal.lease_id)
+        if not question and refusals >= MAX_REFUSALS:
+            question = f"The work of {check.agent} was sent back {refusals} times: {answer.work.summary}"
+        if question:
+            note = f"{question}\n{_CHOICE.format(id=proposal.id)}"
+            await changes.end_attempt(Outcome(id=proposal.id, lease_id=proposal.lease_id, outcome="asked", note=note))
+        else:
+            await TodoStore(tx).heartbeat([Lease(id=proposal.id, lease_id=proposal.lease_id)])
+            tx.changes.append(Change(f"todos:{queue}", proposal.id, "claimed", check.agent))
+
+    async def _bury(self, checker: Checker) -> None:
+        """End what a dead checker has left running, and answer its requests in its place."""
+        if not checker.is_dead:
+            await self._db.run("checks.mark_dead", id=checker.id)
+            await asyncio.to_thread(end_processes, Marker(MARKER, checker.id), grace_s=0)
+        if checker.agent is None:
+            await self._remove(checker)
+            return
+        reason = f"the checker of {checker.agent} has died"
+        for check in await self._store.find("open", id=checker.id):
+            work = Work(agent=check.agent, verdict="unchecked", summary=reason)
+            for todo in await self._todos.store.get_all([check.todo_id] if check.todo_id else []):
+                work = replace(todo.work or work, verdict="unchecked", summary=reason)
+            text = f"Nothing was checked, since {reason}. Ask your user to start you again."
+            question = f"The work was not checked, since {reason}. Start that agent again with `postroom run --check`."
+            await self._apply(checker, check.id, Answer(work=work, text=text, is_refused=True), question=question)
+
+    async def _remove(self, checker: Checker) -> None:
+        """Forget the checker of a program that has ended, and give back the todos that were kept for a verdict."""
+
+        async def remove(tx: TodoTransaction) -> list[Row]:
+            await tx.run("checks.remove_checker", id=checker.id)
+            await tx.run("checks.forget_requests", id=checker.id)
+            for todo_id, lease_id, agent in await tx.run("checks.leases_of_checker", id=checker.id):
+                outcome = Abandoned(id=todo_id, lease_id=lease_id, outcome="released", note=f"{agent} has gone")
+                await TodoChanges(self._todos, tx).end_attempt(outcome)
+            await tx.run("checks.void_leases", id=checker.id)
+            return await _withdraw(tx)
+
+        self._todos.transitions.publish(await self._todos.transaction(remove))
+
+
+async def _withdraw(tx: Transaction) -> list[Row]:
+    """Delete the requests that need no answer any more, and return the todos that are no longer being checked."""
+    ids = [todo_id for kind, todo_id in await tx.run("checks.withdraw") if kind == "completion"]
+    return await tx.run("checks.clear_work", ids=ids) if ids else []
+
+
+async def _mail_answers(tx: Transaction) -> list[Change]:
+    """An agent whose todo is done, or waits for a person, has nothing to do. Mail would only cost it a turn."""
+    changes = []
+    for *columns, has_lease in await tx.run("checks.untold"):
+        check = Check(*columns)
+        answer = check.read_answer()
+        if not (await mark_told(tx, check.id) and answer and has_lease):
+            continue
+        if check.kind == "completion":
+            text = f"Your work on {check.todo_id} was sent back; {FIX_AND_REPEAT}.\n{answer.text}"
+        else:
+            text = f"The report that you asked for is ready.\n{answer.text}"
+        changes += await MessageStore(tx).send(notice_for(check.agent, text, check.todo_id))
+    return changes

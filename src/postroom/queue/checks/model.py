@@ -1,0 +1,80 @@
+"""Checkers and their answers, as they are sent and stored."""
+
+from dataclasses import dataclass
+from typing import Annotated, NamedTuple
+
+from pydantic import Field
+
+from postroom.core.check_requests import Kind
+from postroom.core.fields import Id, Input, Note
+from postroom.core.work import Work
+from postroom.verify.evidence.model import Finding
+
+ProcessId = Annotated[str, Field(pattern=r"^pid:[\w.-]+:[0-9]{1,9}:\w+$", max_length=256)]
+
+
+class NewChecker(Input):
+    """A checker to register."""
+
+    id: Id
+    program: Annotated[ProcessId, Field(description="The process of the agent whose work it checks.")]
+    process: Annotated[ProcessId, Field(description="Its own process.")]
+    command: Annotated[Note, Field(description="Only for showing.")]
+    checks_turns: bool = False
+
+
+class Checker(NamedTuple):
+    """A registered checker."""
+
+    id: str
+    token: str
+    program: str
+    process: str
+    command: str
+    agent: str | None
+    """None once the program has ended."""
+    is_dead: bool
+    checks_turns: bool
+    is_silent: bool
+
+
+class WorkReport(Input):
+    """What a todo's page shows of a check."""
+
+    findings: list[Finding] = Field(default_factory=list)
+    base: Annotated[str, Field(description="The commit with which the work was compared.")] = ""
+    diff: str = ""
+    is_diff_cut: bool = False
+
+
+class Answer(Input):
+    """A checker's verdict."""
+
+    work: Work
+    text: Annotated[Note, Field(description="What the agent is told.")]
+    is_refused: Annotated[bool, Field(description="Whether a completion with these files is sent back.")] = False
+    report: WorkReport | None = None
+
+
+class TurnFailure(Input):
+    """A new failure after a turn without a todo."""
+
+    turn: Annotated[int, Field(ge=0, lt=2**31)]
+    text: Note
+
+
+@dataclass
+class Check:
+    """A request, and its answer once there is one."""
+
+    id: str
+    checker_id: str
+    agent: str
+    kind: Kind
+    todo_id: str | None
+    lease_id: str | None
+    directory: str | None
+    answer: str | None
+
+    def read_answer(self) -> Answer | None:
+        return Answer.model_validate_json(self.answer) if self.answer else None

@@ -1,0 +1,28 @@
+"""The operations on a todo whose completion is checked."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from postroom.core.auth.model import Caller
+from postroom.core.fields import Id
+from postroom.core.operations import Operations
+from postroom.queue.checks.service import Checks
+from postroom.queue.todos.model import Todo
+
+operation = Operations("todos")
+
+
+@operation("POST /v1/todos/{id}/await-verdict", waits=True)
+async def await_verdict(
+    id: Id, service: Checks, caller: Caller, wait_s: Annotated[float, Field(ge=0, le=50)] = 0
+) -> Todo:
+    """Long-poll for the check of your completion. A refusal is the error `check_failed`; unawaited, it is mailed."""
+    caller.check_not_run()
+    return await service.await_verdict(caller, id, wait_s)
+
+
+@operation("POST /v1/todos/{id}/accept")
+async def accept(id: Id, service: Checks, caller: Caller) -> Todo:
+    """Complete a todo by hand whose check has refused it, or has no verdict. For people with an admin token."""
+    return await service.accept(caller, id)

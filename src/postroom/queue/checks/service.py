@@ -1,0 +1,236 @@
+"""What agents and people do with checks: propose a completion, ask for a report, wait for either, or overrule."""
+
+from collections.abc import Sequence
+from dataclasses import asdict, replace
+
+from pydantic_core import to_json
+
+from postroom.agents.messages.model import NewMessage
+from postroom.agents.messages.store import MessageStore
+from postroom.core.auth.model import Caller
+from postroom.core.db import Change, Transaction
+from postroom.core.work import Checkout, Work
+from postroom.errors import CheckFailed, Conflict, Forbidden
+from postroom.queue.checks.model import Answer, Check, Checker, WorkReport
+from postroom.queue.checks.store import CheckStore
+from postroom.queue.todos.access import describe_state
+from postroom.queue.todos.changes import TodoChanges
+from postroom.queue.todos.model import Todo
+from postroom.queue.todos.proposals import Proposals
+from postroom.queue.todos.requests import Completion, Lease, Outcome
+from postroom.queue.todos.service import Todos
+from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.transitions import TodoTransaction
+
+WAIT_S = 50.0
+"""Several agent programs give up on a tool after a minute."""
+GRACE_S = 3.0
+"""How long an answer waits for the caller's next request, before it is mailed."""
+START_WAIT_S = 15.0
+"""How long a claim waits until its checker has recorded the files."""
+FIX_AND_REPEAT = "the todo is still yours: fix this, and complete it again"
+_UNAPPROVED = "its author is not trusted, and nobody has approved it"
+_ONLY_COMMITS = "No check has seen this work, so files that were not committed are not handed over"
+_STILL_RUNNING = "The check is still running. End your turn, and do not ask again: its report comes as a message."
+
+
+class Checks:
+    """Holds back the completions of agents that have a checker. `checkers.py` applies the verdicts."""
+
+    def __init__(self, todos: Todos) -> None:
+        self._todos = todos
+        self._db = todos.db
+        self._store = CheckStore(todos.db)
+        self._agents: set[str | None] = set()
+        """Those with a checker. It only spares other agents' claims a query."""
+        todos.after_claim = self._record_starts
+        todos.await_verdict = self.await_verdict
+        todos.leases.propose = self._propose
+
+    async def refresh(self) -> list[Checker]:
+        """Read which agents have a checker, and return all checkers."""
+        checkers = await self._store.checkers()
+        self._agents = {checker.agent for checker in checkers}
+        return checkers
+
+    async def checks_any(self, processes: Sequence[str], *, agent: str) -> bool:
+        """Return whether the agent has a checker, or the program among these processes does."""
+        checkers = await self._store.checkers()
+        return any(checker.agent == agent or checker.program in processes for checker in checkers)
+
+    async def await_verdict(self, caller: Caller, id: str, wait_s: float = WAIT_S) -> Todo:
+        """Return a todo that is done, or still being checked after the wait. Raise CheckFailed if it was sent back."""
+        todo = await self._todos.get(caller, id)
+        answer = None
+        for check in await self._store.find("last_completion", todo_id=todo.id):
+            if check.agent == caller.name:
+                answer = await self._collect(check.id, wait_s)
+        todo = await self._todos.get(caller, todo.id)
+        if todo.state == "done" or todo.is_checking:
+            return todo
+        if answer and todo.state == "claimed":
+            raise CheckFailed(answer.text, hint=FIX_AND_REPEAT)
+        if answer and todo.blocked == "answer":
+            raise CheckFailed(answer.text, hint="the todo now waits for a person: stop working on it")
+        raise Conflict(f"todo {todo.id} is not done: {describe_state(todo)}", hint="stop working on it")
+
+    async def verify(self, caller: Caller) -> str:
+        """Return the report on the caller's present files, or say that it will be mailed."""
+        checker = await self._store.checker_of(caller.name)
+        if checker is None:
+            raise Forbidden("you were not started with --check", hint="in a shell, run `postroom verify --local`")
+        claims = await self._db.run("checks.last_claim", agent=caller.name)
+        todo_id, lease_id, is_trusted = claims[0] if claims else (None, None, True)
+        if not is_trusted:
+            return f"The todo {todo_id} is not checked, since {_UNAPPROVED}."
+
+        async def request(tx: Transaction) -> str:
+            return await CheckStore(tx).add(
+                checker,
+                "verify",
+                todo_id=todo_id,
+                lease_id=lease_id,
+                directory=caller.checkout.directory if caller.checkout else None,
+                wait_s=GRACE_S,
+            )
+
+        id = await self._db.transaction(request)
+        self._db.signals.publish([Change(f"checker:{checker.id}")])
+        answer = await self._collect(id, WAIT_S)
+        if answer:
+            return answer.text
+        return _STILL_RUNNING if await self._store.find("get", id=id) else "The check was withdrawn."
+
+    async def accept(self, caller: Caller, id: str) -> Todo:
+        """Complete a todo with its agent's last proposal, whatever the check says."""
+        caller.check_admin()
+        if not caller.is_person:
+            raise Forbidden("only a person may overrule a check", hint="fix the failure, or call ask")
+        todo = await self._todos.get(caller, id)
+        old = todo.work
+        if old is None:
+            raise Conflict(f"no agent has proposed to complete todo {todo.id}", hint=f"postroom todo claim {todo.id}")
+        objection = _ONLY_COMMITS if old.verdict in ("checking", "unchecked") else old.summary
+        warnings = [objection, *old.warnings]
+        work = replace(old, verdict="by_hand", summary=f"{caller.name} accepted it", warnings=warnings)
+
+        async def accept(tx: TodoTransaction) -> bool:
+            _, proposal = await Proposals(tx).latest(todo.id)
+            result = None if proposal is None or proposal.result is None else to_json(proposal.result).decode()
+            changed = await tx.run("checks.accept", id=todo.id, result=result, work=work.dump())
+            if not changed:
+                return False
+            await tx.run("blocking.answer", id=todo.id, name=caller.name, answer="Completed by hand.")
+            await Proposals(tx).discard(todo.id)
+            await self._todos.transitions.report_rows(tx, changed)
+            if todo.state == "claimed" and not todo.is_checking:
+                text = f"Stop working on the todo {todo.id}: {caller.name} has completed it by hand."
+                tx.changes += await MessageStore(tx).send(notice_for(old.agent, text, todo.id))
+            return True
+
+        is_changed = await self._todos.transaction(accept)
+        return await self._todos.after_change(
+            caller, todo.id, is_changed, "be accepted", lambda todo: todo.state == "done"
+        )
+
+    async def read_report(self, todo: Todo) -> WorkReport | None:
+        """Return the report that belongs to a todo's verdict."""
+        if todo.work and todo.work.check:
+            for (report,) in await self._db.run("checks.last_report", todo_id=todo.id):
+                return WorkReport.model_validate_json(report) if report else None
+        return None
+
+    async def _record_starts(self, caller: Caller, claimed: Sequence[Todo]) -> None:
+        """Hold a claim until the checker has seen the files from which the work begins."""
+        checker = await self._store.checker_of(caller.name) if caller.name in self._agents else None
+        if checker is None or checker.is_dead:
+            return
+
+        async def request(tx: Transaction) -> list[str]:
+            ids = []
+            for todo in claimed:
+                id = await CheckStore(tx).add(
+                    checker,
+                    "start",
+                    todo_id=todo.id,
+                    lease_id=todo.lease_id,
+                    directory=caller.checkout.directory if caller.checkout else None,
+                    wait_s=START_WAIT_S,
+                )
+                ids.append(id)
+            return ids
+
+        ids = await self._db.transaction(request)
+        self._db.signals.publish([Change(f"checker:{checker.id}")])
+        await self._wait_for(ids[-1], START_WAIT_S)  # they are answered in order
+
+    async def _propose(self, caller: Caller, outcome: Outcome) -> bool:
+        """Take a completion that the queue has held back. Return False if it was refused for another reason."""
+
+        async def propose(tx: TodoTransaction) -> bool:
+            leases = await tx.run("checks.lock_lease", id=outcome.id, lease_id=outcome.lease_id)
+            if not leases:
+                return False
+            [(owner, is_trusted)] = leases
+            checker = await CheckStore(tx).checker_of(owner)
+            if checker is None:  # its program has ended since the first try
+                return False
+            checkout = caller.checkout or Checkout()
+            work = Work(**asdict(checkout), agent=owner, verdict="checking", check=checker.command)
+            if not is_trusted:
+                work = replace(work, verdict="unchecked", summary=_UNAPPROVED)
+                return await TodoChanges(self._todos, tx).complete(Completion.of(outcome, work))
+            await TodoStore(tx).heartbeat([Lease(id=outcome.id, lease_id=outcome.lease_id)])
+            await Proposals(tx).add(outcome)
+            await CheckStore(tx).add(
+                checker,
+                "completion",
+                todo_id=outcome.id,
+                lease_id=outcome.lease_id,
+                directory=checkout.directory,
+                wait_s=GRACE_S,
+            )
+            [(_, queue, *_)] = await tx.run(
+                "checks.set_work", id=outcome.id, lease_id=outcome.lease_id, work=work.dump()
+            )
+            tx.changes += [Change(f"checker:{checker.id}"), Change(f"todos:{queue}", outcome.id, "claimed", owner)]
+            return True
+
+        return await self._todos.transaction(propose)
+
+    async def _collect(self, id: str, wait_s: float) -> Answer | None:
+        """Wait for an answer. If the caller gets none, or leaves, the answer is mailed instead."""
+        await self._db.run("checks.await", id=id, wait_ms=int(1000 * (wait_s + GRACE_S)))
+        try:
+            check = await self._wait_for(id, wait_s)
+        except BaseException:
+            self._db.signals.undo_later(self._stop_waiting(id))
+            raise
+        answer = check.read_answer() if check else None
+        if answer:
+            await self._db.transaction(lambda tx: mark_told(tx, id))
+        return answer
+
+    async def _stop_waiting(self, id: str) -> None:
+        await self._db.run("checks.await", id=id, wait_ms=0)
+
+    async def _wait_for(self, id: str, wait_s: float) -> Check | None:
+        """Return a request as soon as it is answered. Return None if it is withdrawn, or the time is over."""
+
+        async def look() -> list[Check | None]:
+            checks = await self._store.find("get", id=id)
+            return [check for check in checks if check.answer] if checks else [None]
+
+        ended = await self._db.signals.wait(look, [f"check:{id}"], wait_s)
+        return ended[0] if ended else None
+
+
+async def mark_told(tx: Transaction, id: str) -> bool:
+    """Note that the agent gets an answer, and return whether that is news. Only a todo's verdicts are kept."""
+    is_news = bool(await tx.run("checks.mark_told", id=id))
+    await tx.run("checks.delete_report", id=id)
+    return is_news
+
+
+def notice_for(agent: str, text: str, todo_id: str | None = None) -> NewMessage:
+    return NewMessage(recipient=agent, kind="status.update", body=text, correlation_id=todo_id, client_id="checks")

@@ -1,0 +1,85 @@
+"""The statements of `checks.sql` that several services need, or that return models."""
+
+import json
+
+from postroom.core.check_requests import CheckRequest, Handover, Kind, Start
+from postroom.core.db import Database, Transaction
+from postroom.core.ids import new_id
+from postroom.core.work import Work
+from postroom.queue.checks.model import Check, Checker
+
+SILENT_MS = 120_000
+"""A checker that has not called for this long counts as dead."""
+
+
+class CheckStore:
+    """The tables `checkers` and `checks`, inside a transaction or outside."""
+
+    def __init__(self, db: Database | Transaction) -> None:
+        self._db = db
+
+    async def checkers(self, *, id: str | None = None, agent: str | None = None) -> list[Checker]:
+        """Return the checkers with this id or agent, or all, newest first."""
+        rows = await self._db.run("checks.checkers", id=id, agent=agent, silent_ms=SILENT_MS)
+        return [Checker(*row) for row in rows]
+
+    async def checker_of(self, agent: str) -> Checker | None:
+        return next(iter(await self.checkers(agent=agent)), None)
+
+    async def add(
+        self,
+        checker: Checker,
+        kind: Kind,
+        *,
+        todo_id: str | None,
+        lease_id: str | None,
+        wait_s: float,
+        directory: str | None = None,
+    ) -> str:
+        """Store a request, and return its id."""
+        id = new_id("chk")
+        await self._db.run("checks.supersede", agent=checker.agent, kind=kind, todo_id=todo_id)
+        await self._db.run(
+            "checks.add",
+            id=id,
+            checker_id=checker.id,
+            agent=checker.agent,
+            kind=kind,
+            todo_id=todo_id,
+            lease_id=lease_id,
+            directory=directory,
+            wait_ms=int(1000 * wait_s),
+        )
+        return id
+
+    async def find(self, statement: str, **values: str | None) -> list[Check]:
+        """Run a statement that selects the columns of `Check`."""
+        return [Check(*row) for row in await self._db.run(f"checks.{statement}", **values)]
+
+    async def describe(self, check: Check) -> CheckRequest:
+        """Return a request with all that its checker has to know about the todo."""
+        rows = await self._db.run("checks.about_todo", todo_id=check.todo_id)
+        title, is_linked, is_repeated = rows[0] if rows else (None, False, False)
+        return CheckRequest(
+            id=check.id,
+            kind=check.kind,
+            agent=check.agent,
+            todo_id=check.todo_id,
+            title=title,
+            directory=check.directory,
+            is_repeated=bool(is_repeated),
+            starts=await self._read_starts("starts", check),
+            plan_starts=await self._read_starts("plan_starts", check) if is_linked else [],
+            predecessors=await self._read_handovers(check) if is_linked else [],
+        )
+
+    async def _read_starts(self, statement: str, check: Check) -> list[Start]:
+        rows = await self._db.run(f"checks.{statement}", todo_id=check.todo_id)
+        return [Start(**json.loads(answer)) for (answer,) in rows]
+
+    async def _read_handovers(self, check: Check) -> list[Handover]:
+        rows = await self._db.run("checks.handovers", todo_id=check.todo_id)
+        return [
+            Handover(todo_id=id, is_trusted=bool(is_trusted), work=Work(**json.loads(work)))
+            for id, is_trusted, work in rows
+        ]

@@ -1,0 +1,290 @@
+"""`postroom run --check` and `--worktree`, with a real daemon, real checkers and shells as agents."""
+
+import psutil
+import pytest
+
+from checker.support import BREAK, CHECK, feature, is_running
+from commands import refuse
+from processes import serve, wait_until
+from runners.repositories import sh
+
+
+def test_a_false_claim_is_sent_back_and_an_honest_one_is_done(team):
+    ann = team.start("ann")
+    assert f"ann's work is checked with `{CHECK}`, which runs its code with your rights" in ann.greeting
+    id = team.create("Add a tax")
+    ann.claim(id)
+    ann.do(f"{feature('tax')}; {BREAK}")
+
+    refusal = ann.is_sent_back(id)
+    assert "test_total fails" in refusal
+    assert "AssertionError: 2 != 3" in refusal
+    assert team.show(id)["state"] == "claimed"
+
+    ann.do("git checkout -q src")
+    work = ann.complete(id)
+    assert work["verdict"] == "passed"
+    assert work["commit"] == sh(team.clone, "git rev-parse main")
+    assert "2 tests pass" in work["summary"]
+    assert "Verdict: checked" in team.run("todo", "show", id)
+
+
+def test_a_plan_ends_in_one_tested_branch(team):
+    lead = team.start("lead")
+    ann = team.start("ann", "--worktree")
+    bob = team.start("bob", "--worktree")
+    plan, tax, fee, merge = team.plan(tax=[], fee=[], merge=["tax", "fee"])
+    ann.claim(tax)
+    bob.claim(fee)
+    ann.do(feature("tax"))
+    bob.do(feature("fee", commits=False))
+    assert ann.complete(tax)["branch"] == "agent/ann"
+    assert bob.complete(fee)["is_uncommitted"]
+    assert sh(bob.folder, "git status --short") == "?? src/fee.py\n?? test_fee.py"
+
+    claimed = lead.claim(merge)
+    assert [step["work"]["agent"] for step in claimed["after"]] == ["ann", "bob"]
+    lead.do("git merge -q agent/ann")
+    assert f"the files lack the work of {fee} by bob" in lead.is_sent_back(merge)
+    lead.do(claimed["merge_command"])
+    work = lead.complete(merge)
+    assert work["verdict"] == "passed"
+    assert work["summary"] == f"{CHECK}: 3 tests pass; the change only merges earlier work"
+
+    assert "Tested: the branch main has the work of all steps" in team.run("plan", "show", plan)
+    sh(
+        team.clone,
+        "git clone -q . ../fresh; cd ../fresh; PYTHONPATH=src python3 -m unittest test_cart test_tax test_fee",
+    )
+    sh(team.clone, "commit later")
+    assert "Not tested: the tip of main does not have the files" in team.run("plan", "show", plan)
+
+
+def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):
+    ann = team.start("ann", "--worktree")
+    bob = team.start("bob", "--worktree")
+    plan, rename, use, merge = team.plan(rename=[], use=[], merge=["rename", "use"])
+    ann.claim(rename)
+    ann.do("sed -i 's/total/add_up/; s/test_add_up/test_total/; s/(total(/(add_up(/' src/cart.py test_cart.py")
+    ann.do("git commit -qam Rename")
+    bob.claim(use)
+    bob.do("sed s/Cart/Other/ test_cart.py > test_other.py; git add .; git commit -qm Use")
+    assert ann.complete(rename)["is_tested"]
+    assert bob.complete(use)["is_tested"]
+
+    ann.do(ann.claim(merge)["merge_command"])
+    refusals = [ann.is_sent_back(merge) for _ in range(3)]
+    assert "cannot import name 'total'" in refusals[0]
+    assert "the todo now waits for a person" in refusals[2]
+    assert "The work of ann was sent back 3 times" in team.run("status")
+    assert "only a person may overrule" in ann.attempt(f"postroom todo accept {merge}").text
+
+    assert "Verdict: completed by hand: admin accepted it" in team.run("todo", "accept", merge)
+    assert "Not tested as a whole" in team.run("plan", "show", plan)
+
+
+@pytest.mark.parametrize(
+    ("before", "check", "change", "verdict", "summary"),
+    [
+        (":", CHECK, ":", "unchanged", "no test has run"),
+        (f"{feature('tax')}; {BREAK}", CHECK, feature("fee"), "old_failures", "1 test still fails: Cart"),
+        (":", "no-such-runner", feature("fee"), "unchecked", "no-such-runner"),
+        (":", "true", feature("fee"), "unchecked", "although every source file is broken"),
+    ],
+    ids=["nothing", "old failure", "no runner", "no tests"],
+)
+def test_what_was_not_seen_to_pass_is_done_but_never_green(team, before, check, change, verdict, summary):
+    sh(team.clone, before)
+    ann = team.start("ann", check=check)
+    id = team.create("Work")
+    ann.claim(id)
+    ann.do(change)
+    work = ann.complete(id)
+    assert work["verdict"] == verdict
+    assert summary in work["summary"]
+    assert not work["is_tested"]
+
+
+def test_a_command_that_hides_the_exit_code_still_sends_a_failure_back(team):
+    ann = team.start("ann", check=f"{CHECK} 2>&1 | tail")
+    id = team.create("Work")
+    ann.claim(id)
+    ann.do(BREAK)
+    assert "test_total fails, although" in ann.is_sent_back(id)
+
+
+def test_a_skipped_test_is_a_warning_in_the_creators_notice(team):
+    lead = team.start("lead", check=None)
+    ann = team.start("ann", "--worktree")
+    lead.do("postroom todo create inbox Work --for ann")
+    [todo] = team.ask("todo", "list")
+    ann.claim(todo["id"])
+    ann.do(f"{feature('tax')}; sed -i 's/^    def/    @unittest.skip(1)\\n&/' test_cart.py; git commit -qam Skip")
+    commit = ann.complete(todo["id"])["commit"]
+    notice = lead.do("postroom inbox --wait 60s")
+    assert "Verdict: checked" in notice
+    assert "test_total passed on the starting commit, and is now skipped" in notice
+    assert f"agent/ann at {commit[:12]}" in notice
+
+
+def test_without_a_check_only_the_place_is_recorded(team):
+    ann = team.start("ann", "--worktree", check=None)
+    id = team.create("Work")
+    ann.claim(id)
+    ann.do(f"{BREAK}; git commit -qam Break")
+    work = ann.complete(id)
+    assert work["verdict"] == "unchecked"
+    assert work["directory"] == str(ann.folder)
+    assert work["branch"] == "agent/ann"
+    assert work["commit"] == sh(ann.folder, "git rev-parse HEAD")
+
+
+@pytest.mark.parametrize("has_old_failure", [False, True])
+def test_a_change_that_hangs_the_tests_is_sent_back_at_the_deadline(team, has_old_failure):
+    if has_old_failure:
+        sh(team.clone, f"{BREAK}; git commit -qam Break")
+    ann = team.start("ann", "--check-timeout", "8s")
+    id = team.create("Work")
+    ann.claim(id)
+    ann.do(f"{feature('wait')}; sed -i 's/return 1/__import__(\"time\").sleep(600)/' src/wait.py")
+    assert "it took longer than 8 s" in ann.is_sent_back(id)
+
+
+class Gate:
+    """Holds each run of a check until the test lets it go on."""
+
+    def __init__(self, folder):
+        self.file = folder / "gate"
+        self.check = f"echo $$ >> '{self.file}.runs'; until test -e '{self.file}'; do sleep 0.05; done; {CHECK}"
+
+    @property
+    def runs(self):
+        file = self.file.with_suffix(".runs")
+        return [int(pid) for pid in file.read_text().split()] if file.exists() else []
+
+    def open(self):
+        self.file.touch()
+
+
+@pytest.fixture
+def gate(tmp_path):
+    gate = Gate(tmp_path)
+    yield gate
+    gate.open()
+
+
+def begin_check(team, gate, change=None):
+    """Return an agent and its todo, whose check has started and waits at the gate."""
+    ann = team.start("ann", check=gate.check)
+    id = team.create("Work")
+    ann.claim(id)
+    ann.do(change or feature("tax"))
+    ann.begin(f"postroom todo complete {id}")
+    wait_until(lambda: gate.runs)
+    return ann, id
+
+
+def has_ended(pid):
+    return not (psutil.pid_exists(pid) and is_running(psutil.Process(pid)))
+
+
+def test_a_cancel_ends_the_check(team, gate):
+    ann, id = begin_check(team, gate)
+    assert "waits for its check" in team.run("agents")
+    assert "checking" in team.run("todo", "list")
+    team.run("todo", "cancel", id)
+    assert "cancelled by admin" in ann.finish().text
+    wait_until(lambda: has_ended(gate.runs[0]))
+    assert team.show(id)["work"] is None
+
+
+@pytest.mark.parametrize(("change", "state"), [(None, "done"), (BREAK, "pending")], ids=["passes", "fails"])
+def test_the_work_of_a_killed_agent_still_gets_its_verdict(team, gate, change, state):
+    ann, id = begin_check(team, gate, change)
+    ann.kill()
+    wait_until(lambda: "away" in team.run("agents") or not team.ask("agents")[0]["check"])
+    assert team.show(id)["work"]["verdict"] == "checking"
+    gate.open()
+    todo = team.await_todo(id, lambda todo: todo["state"] != "claimed")
+    assert todo["state"] == state
+    assert todo["work"]["verdict"] == ("failed" if change else "passed")
+
+
+def test_a_killed_checker_asks_the_person_and_leaves_no_test_running(team, gate):
+    ann, id = begin_check(team, gate)
+    ann.find_checker().kill()
+    assert "the checker of ann has died" in ann.finish().text
+    assert team.show(id)["blocked"] == "answer"
+    assert "the checker of ann has died: it gets no todos" in team.run("status")
+    wait_until(lambda: has_ended(gate.runs[0]))
+
+
+def test_a_killed_test_run_is_no_pass(team, gate):
+    ann, id = begin_check(team, gate, BREAK)
+    psutil.Process(gate.runs[0]).kill()
+    gate.open()
+    assert ann.finish().code == 1
+    assert team.show(id)["state"] == "claimed"
+
+
+def test_a_killed_daemon_loses_no_verdict(team, gate, daemon):
+    ann, id = begin_check(team, gate)
+    daemon.kill()
+    daemon.wait()
+    gate.open()
+    with serve(team.data):
+        assert "Verdict: checked" in ann.finish().text
+        assert team.show(id)["state"] == "done"
+        team.close()
+
+
+def test_edits_during_the_check_are_named_and_not_handed_over(team, gate):
+    ann, id = begin_check(team, gate)
+    commit = sh(team.clone, f"git rev-parse HEAD; {BREAK}")
+    gate.open()
+    assert "The files were edited during the check" in ann.finish().text
+    assert team.show(id)["work"]["commit"] == commit
+
+
+def test_checks_of_one_repository_take_turns(team, tmp_path):
+    (team.data / "postroom.toml").write_text("at_once = 4")
+    lock = tmp_path / "port"
+    check = f"mkdir '{lock}' || {{ touch '{lock}.clash'; exit 1; }}; {CHECK}; code=$?; rmdir '{lock}'; exit $code"
+    agents = [team.start(name, "--worktree", check=check) for name in ("ann", "bob")]
+    ids = [team.create("Work") for _ in agents]
+    for agent, id in zip(agents, ids, strict=True):
+        agent.claim(id)
+        agent.do(feature(agent.name))
+    for agent, id in zip(agents, ids, strict=True):
+        agent.begin(f"postroom todo complete {id}")
+    assert [agent.finish().code for agent in agents] == [0, 0]
+    assert not lock.with_suffix(".clash").exists()
+
+
+def test_two_agents_in_one_folder_are_warned(team):
+    team.start("ann")
+    bob = team.start("bob")
+    warning = "bob shares its folder with ann, so their changes cannot be told apart"
+    assert warning in bob.greeting
+    id = team.create("Work")
+    bob.claim(id)
+    bob.do(feature("tax"))
+    assert warning in bob.complete(id)["warnings"]
+
+
+def test_secrets_are_redacted_before_they_are_stored(team):
+    secret = "s3cr3t-value-0f-the-shop"
+    (team.clone / ".env").write_text(f"API_TOKEN={secret}\n")
+    ann = team.start("ann")
+    id = team.create("Work")
+    ann.claim(id)
+    ann.do(f"sed -i 's/sum(prices)/\"{secret}\"/' src/cart.py")
+    assert "'[redacted]' != 3" in ann.is_sent_back(id)
+    assert not any(secret.encode() in file.read_bytes() for file in team.data.glob("*.db*"))
+
+
+def test_a_folder_without_git_is_refused_before_anything_starts(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    error = refuse(tmp_path / "data", "run", "--yes", "--check", "pytest", "sh", GIT_CEILING_DIRECTORIES=str(tmp_path))
+    assert "--check needs git" in error
+    assert not (tmp_path / "data").exists()
