@@ -13,7 +13,7 @@ create table proposals (
 insert into proposals (todo_id, lease_id, outcome, number)
 select todo_id, runs.lease_id, proposal, run_tokens.proposals from run_tokens
 join runs on runs.id = run_id
-where proposal is not null and todo_id in (select id from todos)
+where proposal is not null
 on conflict do nothing;
 
 alter table run_tokens drop column proposal;

@@ -1,0 +1,35 @@
+from engines import on_sqlite
+from server.pages.support import press, read, read_text
+
+pytestmark = on_sqlite
+DIFF = "diff --git a/cart.py b/cart.py\n--- a/cart.py\n+++ b/cart.py\n@@ -1 +1 @@\n-old\n+<b>new</b>\n"
+
+
+async def test_a_todos_page_has_the_report_and_the_diff_as_text(ann, person, browser):
+    todo = await person.create("inbox", "X")
+    failure = {"kind": "check_fails", "check": "pytest", "tests": ["test_total"], "count": 1, "output": "<script>"}
+    await ann.finish(todo, "failed", report={"findings": [failure], "diff": DIFF}, warnings=["<i>Edited</i>"])
+    page = await read(browser, f"/todos/{todo.id}")
+    assert "pytest: test_total fails" in page
+    for text in ("&lt;script&gt;", "+&lt;b&gt;new", "&lt;i&gt;Edited"):
+        assert text in page
+
+    await press(browser, f"/todos/{todo.id}", accept=todo.id)
+    assert "Completed by hand, 2 warnings: admin accepted it" in await read_text(browser, f"/todos/{todo.id}")
+
+
+async def test_only_a_checked_step_is_green_in_the_graph(ann, person, browser):
+    plan = await person.create_plan("P", {title: {"title": title, "queue": "inbox"} for title in "ABC"})
+    checked, unchecked, checking = plan.steps
+    await ann.finish(checked.id)
+    await ann.finish(unchecked.id, "unchecked", commit="b" * 40)
+    claimed = await ann.claim(checking.id)
+    await ann.propose(claimed)
+    page = await read(browser, f"/plans/{plan.id}")
+    nodes = [node.partition("</a>")[0] for node in page.split('id="node-')[1:]]
+    assert ['<svg class="done"' in node for node in nodes] == [True, False, False]
+    for node, text in zip(nodes, [">checked<", ">not checked<", ">checking with ann<"], strict=True):
+        assert text in node
+
+    await ann.answer("passed")
+    assert "Unmerged: A (aaaaaaaaaaaa), B (bbbbbbbbbbbb), C" in await read_text(browser, f"/plans/{plan.id}")
