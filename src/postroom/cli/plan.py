@@ -127,6 +127,9 @@ def _show(plan: Plan, preface: str = "") -> None:
     state = show_state(plan["state"], plan["counts"])
     head = f"{short(plan['id'])} {state}, {_progress(plan)} done: {output.clean(plan['title'])}"
     lines = [f"{preface}{click.style(head, bold=True)}", draw_tree(plan["steps"])]
+    for step in plan["steps"]:
+        warnings = step["work"]["warnings"] if step.get("work") else []
+        lines += [output.clean(f"⚠️ {step['ref'] or short(step['id'])}: {warning}") for warning in warnings]
     if plan["state"] == "done" and any(step.get("work") for step in plan["steps"]):
         lines += _describe_results(plan)
     output.answer(plan, "\n".join(lines))

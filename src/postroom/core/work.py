@@ -68,14 +68,16 @@ class Work(Checkout):
         return json.dumps(asdict(self))
 
     @property
-    def label(self) -> str:
-        """The verdict in a few words."""
+    def short_label(self) -> str:
+        """The verdict, and the number of its warnings."""
         label = LABELS[self.verdict]
-        if self.is_uncommitted:
-            label += ", uncommitted"
         if self.warnings:
             label += f", {len(self.warnings)} warning{'s' if len(self.warnings) > 1 else ''}"
         return label
+
+    @property
+    def label(self) -> str:
+        return f"{self.short_label}, uncommitted" if self.is_uncommitted else self.short_label
 
     @property
     def is_green(self) -> bool:
