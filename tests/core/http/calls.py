@@ -75,7 +75,7 @@ def list_calls(app: FastAPI, tools: Sequence[Tool], known: dict[str, Any]) -> It
             content = operation.get("requestBody", {}).get("content", {}).get("application/json")
             body = json.dumps(fill(content["schema"], known, schemas, whole)) if content else urlencode(known)
             if route.path != "/mcp":
-                yield Call(route.path, method, path, body if method in ("POST", "PATCH") else "")
+                yield Call(route.path, method, path, body if method in ("POST", "PUT", "PATCH") else "")
     for tool, whole in product(tools, (True, False)):
         params = {"name": tool.name, "arguments": fill(tool.input_schema, known, tool.input_schema.get("$defs"), whole)}
         call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params}

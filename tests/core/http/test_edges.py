@@ -55,6 +55,7 @@ async def give_things(boss: Client, anna: Client) -> list[dict[str, Any]]:
     same: dict[str, Any] = {"idempotency_key": "td_3", "follows": "td_3", "reply_to": "msg_1", "lease_id": ""}
     same |= {"since": "", "wait_s": 0, "place": "ses_anna", "session_id": "anna", "source": "kept"}
     same |= {"client": "claude", "event": "Stop", "page": "/", "channel": None, "endpoint_id": None}
+    same |= {"request_id": "chk_1", "program": "pid:far:1:1", "process": "pid:far:2:1", "commit": "a" * 40}
     names = ("name", "agent", "sender", "from", "session", "recipient", "to", "remove")
     ids = ("td_1", "td_2", "td_3", "msg_1", "msg_2", event["event_id"])
     ways = zip(ids, cycle(("kept", "anna", "ses_anna")), cycle(("kept", "open")), strict=False)

@@ -6,6 +6,7 @@ import pytest
 from pydantic import TypeAdapter
 from pydantic_core import to_json
 
+from postroom.core.work import Work
 from postroom.queue.todos.model import Attempt, Created, Predecessor, Question, Todo
 
 OPTIONS = [
@@ -28,8 +29,9 @@ async def test_a_created_todo_is_returned_as_it_is_stored(anna, at_once):
 
 
 def test_as_json_agrees_with_pydantic():
-    names = list(Todo.__dataclass_fields__)
+    names = [name for name in Todo.__dataclass_fields__ if name != "work"]
     distinct = Todo(**{name: 1000 * place if name.endswith("_at") else name for place, name in enumerate(names, 1)})
+    distinct.work = Work(agent="anna", verdict="passed")
     distinct.payload, distinct.result, distinct.next_retry_at = '{"a": [1]}', "0", 5
     distinct.attempts = (Attempt("td", "anna", 1, 2, "failed", "why"),)
     distinct.questions = (Question("td", "Which?", "anna", 1, None, None, None),)
