@@ -67,11 +67,12 @@ class AgentFolder:
         predecessors = self.fetch_predecessors(request)
         included = [start.commit] if keeps_start else []
         lacking = []
+        drafts = self._list_drafts(request, starts)
         for handover in predecessors:
             other = str(handover.work.commit)
             if not git.resolve(other):
                 lacking.append(handover)
-            elif (keeps_start and git.contains(start.commit, other)) or has_changes_of(git, commit, other):
+            elif (keeps_start and git.contains(start.commit, other)) or has_changes_of(git, commit, other, drafts):
                 included.append(other)
             else:
                 lacking.append(handover)
@@ -156,6 +157,15 @@ class AgentFolder:
             if other_tree == tree and self.git.contains(other, head):
                 return other
         return None
+
+    def _list_drafts(self, request: CheckRequest, starts: list[Start]) -> list[str]:
+        """Return earlier states of this folder, committed or not: at each claim, and at this attempt's last refusal."""
+        drafts = [start.commit for start in starts if start.directory == str(self.root)]
+        submitted = self.git("for-each-ref", "--format=%(objectname) %(committerdate:unix)", _ref_of(request))
+        commit, _, made_at = submitted.partition(" ")
+        if commit and (len(drafts) == len(starts) or int(made_at) > starts[-1].time):
+            drafts.append(commit)
+        return drafts
 
     def _find_forks(self, tips: list[str], *, others: list[str], since: int, request: CheckRequest) -> list[str]:
         """Return the newest commits below `tips` that the agent has not made for this todo.
