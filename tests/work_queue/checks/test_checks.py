@@ -185,6 +185,13 @@ async def test_a_step_gets_the_commits_of_its_repository_and_the_plans_start(ann
     assert f"{b} by ann: checked, 1 warning; agent/ann at {OTHER[:12]}\n⚠️ test_total is now skipped" in notice
 
 
+async def test_an_agent_is_not_told_to_merge_its_own_uncommitted_files(ann, person):
+    first = await person.create("inbox", "X")
+    second = await person.create("inbox", "Y", after=[first])
+    await ann.finish(first, is_uncommitted=True)
+    assert (await ann.claim(second)).merge_command is None
+
+
 async def test_only_its_own_token_speaks_for_a_checker_and_a_commit_is_no_command(ann, person, post):
     token = await person.request("POST", "/v1/tokens", {"name": "other"})
     async with postroom.Client(socket=post.settings.socket, token=token["token"]) as other:

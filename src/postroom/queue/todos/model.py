@@ -204,7 +204,11 @@ class Todo:
     def offer_merge(self, repository: str | None) -> None:
         """Set `merge_command` for an agent in this repository. Unapproved work is left out, since checks run it."""
         handed_over = [each.work for each in self.after if each.trusted and each.standing == "done" and each.work]
-        commits = [work.commit for work in handed_over if work.commit and work.repository == repository]
+        commits = []
+        for work in handed_over:
+            is_in_own_folder = work.is_uncommitted and work.agent == self.owner  # git would refuse to overwrite it
+            if work.commit and work.repository == repository and not is_in_own_folder:
+                commits.append(work.commit)
         self.merge_command = command_to_merge(commits) or None
 
     def as_json(self) -> dict[str, Any]:
