@@ -1,4 +1,4 @@
-"""Whether a step has its predecessor's work, if it has not merged that with git."""
+"""Which part of a step's files is its own work, and whether they have that of its predecessor."""
 
 import pytest
 
@@ -66,3 +66,9 @@ def test_what_an_attempt_in_another_folder_had_does_not_count(shop):
     step.folder = AgentFolder(shop.with_name("other"))
     step.starts.append(step.folder.read_files())
     assert step.submit_after("echo mine > src/tax.py; echo mine > test_tax.py").lacking
+
+
+def test_commits_on_the_default_branch_stay_its_own_when_the_agent_leaves_that(shop):
+    step = Step(shop)
+    submission = step.submit_after("git merge -q tax; commit first; git switch -qc topic; commit second")
+    assert sh(shop, f"git diff --name-only {submission.base.commit} {submission.commit}") == "first\nsecond"

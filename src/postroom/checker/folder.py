@@ -43,7 +43,10 @@ class AgentFolder:
             commit = commit_work(self.git, head=head, base=head, private=()).commit
         if commit != head:
             commit = self._find_handed_over(commit, head) or commit
-        return Start(directory=str(self.root), repository=self.repository, commit=commit, head=head, time=now)
+        branch = self._read_branch()
+        return Start(
+            directory=str(self.root), repository=self.repository, branch=branch, commit=commit, head=head, time=now
+        )
 
     def submit_turn(self, before: Start, after: Start) -> Submission:
         base = Base(before.commit, "the files before your turn")
@@ -77,7 +80,7 @@ class AgentFolder:
             else:
                 lacking.append(handover)
 
-        forks = self._find_forks(tips, others=[start.commit, *included], since=starts[0].time, request=request)
+        forks = self._find_forks(tips, others=[start.commit, *included], starts=starts, request=request)
         parts = git.independent([*forks, *included])
         base = Base(self._merge(parts), START)
         if commit != head:
@@ -167,7 +170,9 @@ class AgentFolder:
             drafts.append(commit)
         return drafts
 
-    def _find_forks(self, tips: list[str], *, others: list[str], since: int, request: CheckRequest) -> list[str]:
+    def _find_forks(
+        self, tips: list[str], *, others: list[str], starts: list[Start], request: CheckRequest
+    ) -> list[str]:
         """Return the newest commits below `tips` that the agent has not made for this todo.
 
         Those are older than its first claim, or belong to `others`, to another todo or to the default branch.
@@ -176,10 +181,13 @@ class AgentFolder:
             default = find_default_base(self.git, None)
             name = default.name.rpartition("/")[2]
             if name != self._read_branch():  # there, the agent's own commits are on the default branch
-                commits = [default.commit, self.git.resolve(f"refs/heads/{name}")]
+                commits = [] if default.name == name else [default.commit]
+                if all(start.branch != name for start in starts):  # or it may have committed there before it left
+                    commits.append(self.git.resolve(f"refs/heads/{name}"))
                 others = others + [other for other in commits if other and not self.git.contains(other, tips[0])]
         handed_over = (f"--exclude={_ref_of(request)}", f"--glob={HANDED_OVER}")
-        lines = self.git("rev-list", "--parents", f"--max-age={since}", *tips, "--not", *others, *handed_over, "--")
+        since = f"--max-age={starts[0].time}"
+        lines = self.git("rev-list", "--parents", since, *tips, "--not", *others, *handed_over, "--")
         own = {line.split()[0] for line in lines.splitlines()}
         return [commit for commit in [*tips, *lines.split()] if commit not in own] or others[:1]
 
