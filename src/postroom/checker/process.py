@@ -9,7 +9,10 @@ import os
 import threading
 import time
 from contextlib import suppress
+from itertools import pairwise
 from pathlib import Path
+
+import psutil
 
 from postroom.checker.answers import Answers
 from postroom.checker.connection import Connection
@@ -19,7 +22,7 @@ from postroom.checker.launch import Launch
 from postroom.checker.running import CheckRunner
 from postroom.checker.turns import TurnChecks
 from postroom.core.check_requests import Duties
-from postroom.core.process import find_process, read_directory
+from postroom.core.process import find_process, inspection_errors, read_directory
 from postroom.core.repository import find_root
 from postroom.errors import PostroomError, Unavailable
 from postroom.git.repository import GitError, Repository
@@ -44,12 +47,13 @@ class Checker:
         self._changed = threading.Event()
         self._duties = Duties(version="", requests=[], turn=0, is_in_turn=False, holds_todo=False)
         self._reached_at = time.monotonic()
+        self._has_program_moved = False
 
         self._jobs = Jobs(CheckRunner(launch), on_end=self._changed.set)
         self._answers = Answers(launch, self._connection, self._jobs, find_folder=self._find_folder)
         self._turns = None
         if launch.checks_turns:
-            self._turns = TurnChecks(self._connection, self._jobs, self._find_folder(None))
+            self._turns = TurnChecks(self._connection, self._jobs, find_folder=self._find_folder)
 
     def run(self) -> None:
         listener = threading.Thread(target=self._listen, daemon=True)
@@ -90,23 +94,44 @@ class Checker:
         wanted = list(self._answers.submissions.values())
         if self._turns:
             try:
-                self._turns.follow(duties, self._find_folder(None))
+                self._turns.follow(duties)
             except OSError as error:
                 logger.warning("a turn is not checked: %s", error)
             if self._turns.submission:
                 wanted.append(self._turns.submission)
         self._jobs.keep_only(wanted)
 
-    def _find_folder(self, directory: str | None) -> AgentFolder:
-        """Return the worktree from which the agent has called, or in which its program is. No other clone counts."""
-        program = find_process(self._launch.program)
-        for candidate in (directory, program and read_directory(program.pid)):
+    def _find_folder(self, directory: str | None = None) -> AgentFolder:
+        """Return the worktree from which the agent has called, or in which it works. No other clone counts."""
+        for candidate in (directory, self._find_program_directory()):
             if candidate and os.path.isabs(candidate):
                 root = find_root(Path(candidate).resolve())
                 with suppress(GitError):
                     if root == self._home.folder or Repository(root).git_dir == self._home.git_dir:
                         return AgentFolder(root)
         return AgentFolder(self._home.folder)
+
+    def _find_program_directory(self) -> str | None:
+        """Claude Code enters a worktree itself. Codex stays where it is, and starts its servers there."""
+        program = find_process(self._launch.program)
+        directory = read_directory(program.pid) if program else None
+        if program is None or directory is None:
+            return None
+        if find_root(Path(directory)) != self._home.folder:
+            self._has_program_moved = True
+        if self._has_program_moved:
+            return directory
+        return _find_server_directory(program.pid) or directory
+
+
+def _find_server_directory(pid: int) -> str | None:
+    """Return where a program has started `postroom mcp`."""
+    with suppress(*inspection_errors()):
+        for child in psutil.Process(pid).children(recursive=True):
+            with suppress(*inspection_errors()):
+                if ("postroom", "mcp") in pairwise(map(os.path.basename, child.cmdline())):
+                    return child.cwd()
+    return None
 
 
 if __name__ == "__main__":
