@@ -101,6 +101,33 @@ def test_the_users_own_entry_or_broken_settings_are_left_alone(variables, outsid
     assert outside.execv.called
 
 
+@pytest.mark.parametrize(
+    ("options", "error"),
+    [
+        ("--check-turns", "--check-turns needs --check"),
+        ("--check-timeout 5m", "--check-timeout needs --check"),
+        ("--check=", "--check needs the command that runs your tests"),
+        ("--check pytest --check-timeout 0s", "--check-timeout must be at least a second"),
+        ("--worktree", "--worktree needs a --name"),
+        ("--worktree --name ../ann", "--worktree needs a --name"),
+    ],
+)
+def test_a_wrong_use_of_check_or_worktree_changes_nothing(variables, outside, tmp_path, options, error):
+    result = launch(variables, f"--yes {options} -- claude")
+    assert result.returncode == 2
+    assert error in result.stderr
+    assert os.listdir(tmp_path) == ["bin"]
+    assert not outside.mock_calls
+
+
+@pytest.mark.parametrize("option", ["--check=pytest", "--worktree"])
+def test_a_repository_without_a_commit_is_refused(variables, outside, tmp_path, option):
+    subprocess.run(["git", "init", "-q", tmp_path], check=True)
+    result = launch(variables, f"--yes --name ann {option} -- claude")
+    assert f"{option.partition('=')[0]} needs a commit" in result.stderr
+    assert not outside.mock_calls
+
+
 def test_an_older_daemon_is_not_told_about_tools(variables, outside):
     outside.call.side_effect = [Invalid("unknown field", field="has_tools"), outside.call.return_value]
     assert launch(variables, "--yes claude").returncode == 0
