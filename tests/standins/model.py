@@ -133,7 +133,7 @@ class Model:
 
     def next_step(self, turns: list[Turn], tools: list[str]) -> Step:
         """Return what the assistant does now, by how often it has spoken."""
-        if not tools or turns[-1].text.startswith("[SUGGESTION MODE"):  # a title for the conversation, or the like
+        if not tools:  # a title for the conversation, or the like
             return "ok"
         self.asked.append(turns)
         self.tools = tools

@@ -37,7 +37,7 @@ def user(tmp_path_factory):
     shop = make_shop(user.home.shop)
     user.home.environment["PATH"] = f"{shop}/.venv/bin:{user.home.environment['PATH']}"
     user.let_codex_wait_for_tools()
-    user.trust_shop()
+    user.prepare_other_programs()
     user.home.run("postroom serve --background")
     yield user
     user.close()

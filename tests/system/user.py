@@ -32,13 +32,17 @@ class User:
         file = self.folder / ".codex/config.toml"
         file.write_text(f"mcp_optional_startup_grace_ms = 30000{file.read_text()}")
 
-    def trust_shop(self):
-        """Answer the first questions of Gemini CLI and Copilot CLI, as `Home` does for the other programs."""
+    def prepare_other_programs(self):
+        """Answer the first questions of Gemini CLI and Copilot CLI, as `Home` does for Claude Code and Codex.
+
+        Qwen Code would suggest a next prompt, which Postroom takes for typed text and does not write over.
+        """
         shop = str(self.home.shop)
         files = {
             ".gemini/settings.json": {"security": {"auth": {"selectedType": "gemini-api-key"}}},
             ".gemini/trustedFolders.json": {shop: "TRUST_FOLDER"},
             ".copilot/config.json": {"trustedFolders": [shop]},
+            ".qwen/settings.json": {"ui": {"enableFollowupSuggestions": False}},
         }
         for name, content in files.items():
             file = self.folder / name
