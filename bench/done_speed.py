@@ -106,17 +106,6 @@ def count_runs(team: Team) -> int:
     return len(Path(team.variables["RUNS_FILE"]).read_text().splitlines())
 
 
-def call_verify(team: Team, agent: Agent) -> None:
-    """The bridge ends with its input, so that stays open until the answer has come."""
-    request = {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "verify"}}
-    answer = team.data.with_name("answer")
-    wait = f"until test -s {answer}; do sleep 0.05; done"
-    script = f"{{ echo {shlex.quote(json.dumps(request))}; {wait}; }} | postroom mcp > {answer}"
-    print(script, file=agent.process.stdin)  # `do` has a subshell, which the bridge would take for another agent
-    agent.do(":")
-    assert "fails without the fix" in answer.read_text(), answer.read_text()
-
-
 def do_todo(team: Team, agent: Agent, number: int, *, verifies: bool = False) -> tuple[float, float, int]:
     """Return the time of the typed tests, that of the completion, and how often the completion ran tests."""
     id = team.create("Fix the total")
@@ -127,7 +116,7 @@ def do_todo(team: Team, agent: Agent, number: int, *, verifies: bool = False) ->
     tests_s = time_script(agent, CHECK)
     agent.do("git commit -qam Fix")
     if verifies:
-        call_verify(team, agent)
+        assert "fails without the fix" in agent.verify()
     runs = count_runs(team)
     complete_s = time_script(agent, f"postroom todo complete {id}")
     work = team.show(id)["work"]

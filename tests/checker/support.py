@@ -97,17 +97,29 @@ class Agent:
         """Return the todo's work."""
         return json.loads(self.do(f"postroom todo complete {id} --result Done --json"))["work"]
 
+    def verify(self):
+        """Return the text of the MCP tool. The bridge ends with its input, so that stays open until the answer."""
+        request = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "verify"}})
+        answer = '"$HOME/answer-$$"'
+        wait = f"until test -s {answer}; do sleep 0.05; done"
+        script = f"rm -f {answer}; {{ echo {shlex.quote(request)}; {wait}; }} | postroom mcp > {answer}"
+        print(script, file=self.process.stdin)  # `do` has a subshell, which the bridge would take for another agent
+        return json.loads(self.do(f"cat {answer}"))["result"]["content"][0]["text"]
+
     def is_sent_back(self, id):
         """Return the error of a completion that has to be refused."""
         output = self.attempt(f"postroom todo complete {id}")
         assert output.code == 1, output.text
         return output.text
 
+    def find_checkers(self):
+        """Return the checkers that run in the agent's folder."""
+        processes = psutil.process_iter(["cmdline", "cwd"])
+        here = [process for process in processes if process.info["cwd"] == str(self.folder)]
+        return [process for process in here if "postroom.checker.process" in (process.info["cmdline"] or ())]
+
     def find_checker(self):
-        for process in psutil.process_iter(["cmdline"]):
-            if "postroom.checker.process" in (process.info["cmdline"] or ()) and process.cwd() == str(self.folder):
-                return process
-        return None
+        return next(iter(self.find_checkers()), None)
 
     def kill(self):
         for process in [psutil.Process(self.process.pid), *psutil.Process(self.process.pid).children(recursive=True)]:
@@ -174,7 +186,7 @@ class Team:
 
     def close(self):
         """The checkers end by themselves, as long as the daemon runs."""
-        checkers = [checker for agent in self.agents if (checker := agent.find_checker())]
+        checkers = [checker for agent in self.agents for checker in agent.find_checkers()]
         for agent in self.agents:
             agent.close()
         wait_until(lambda: not any(map(is_running, checkers)))

@@ -261,6 +261,17 @@ def test_checks_of_one_repository_take_turns(team, tmp_path):
     assert not lock.with_suffix(".clash").exists()
 
 
+def test_files_that_have_just_passed_neither_run_again_nor_wait_for_their_turn(team, gate):
+    bob = team.start("bob", "--worktree")
+    id = team.create("Work")
+    bob.claim(id)
+    bob.do(feature("fee", commits=False))
+    assert "Verdict: checked" in bob.verify()
+    begin_check(team, gate)
+    bob.do("git add .; git commit -qm fee")
+    assert bob.complete(id)["verdict"] == "passed"
+
+
 def test_two_agents_in_one_folder_are_warned(team):
     team.start("ann")
     bob = team.start("bob")

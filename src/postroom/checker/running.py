@@ -14,7 +14,7 @@ from postroom.git.repository import Repository
 from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.model import Interrupted
 from postroom.standalone.local_copy import LocalCopy
-from postroom.standalone.local_folder import lock_local_folder
+from postroom.standalone.local_folder import lock_local_folder, take_turn_to_test
 from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import ChangeToCheck, check_change
 from postroom.verify.execution.hangs import hang_limit_s
@@ -38,14 +38,28 @@ class Result:
     warnings: list[str] = field(default_factory=list)
 
 
+@dataclass(frozen=True, kw_only=True)
+class _Pass:
+    """A result that can be used again."""
+
+    key: object
+    environment: str
+    time: float
+    result: Result
+
+    def serves(self, submission: Submission, folder: Path) -> bool:
+        if submission.key != self.key or time.time() > self.time + REUSE_S:
+            return False
+        return _open_copy(folder, submission).describe_environment() == self.environment
+
+
 class CheckRunner:
     """Runs one agent's checks. Several threads may call `run`, and take turns."""
 
     def __init__(self, launch: Launch) -> None:
         self._launch = launch
         self._longest_pass_s: float | None = None
-        self._last: tuple[object, float, Result] | None = None
-        """The last result that can be used again, with its key and its time."""
+        self._last_pass: _Pass | None = None
 
     def run(self, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
         """Return the result, or raise Interrupted."""
@@ -54,26 +68,27 @@ class CheckRunner:
             if is_cancelled():
                 raise Interrupted("the check was withdrawn")
 
-        clone = Repository(submission.root)
-        data = Path(self._launch.sandbox.data)
+        root = submission.root
         try:
-            with lock_local_folder(
-                data, clone.folder, at_once=self._launch.at_once, while_waiting=require_wanted
-            ) as folder:
-                copy = LocalCopy(folder, clone, borrow(clone, folder / "source"), submission.commit)
-                key = (submission.key, copy.describe_environment())
-                if self._last and self._last[0] == key and time.time() < self._last[1] + REUSE_S:
-                    return self._last[2]
-                try:
-                    result = self._check(self._build_verifier(copy, submission, is_cancelled), submission)
-                finally:
-                    warnings = copy.close()
-                result = replace(result, warnings=warnings)
-                if result.report and result.report.has_passed:
-                    self._last = (key, time.time(), result)
-                return result
+            with lock_local_folder(Path(self._launch.sandbox.data), root, while_waiting=require_wanted) as folder:
+                if self._last_pass and self._last_pass.serves(submission, folder):
+                    return self._last_pass.result
+                with take_turn_to_test(folder, root, at_once=self._launch.at_once, while_waiting=require_wanted):
+                    return self._check_in(folder, submission, is_cancelled)
         except (CannotCheck, OSError) as error:
             return Result(obstacle=str(error))
+
+    def _check_in(self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
+        copy = _open_copy(folder, submission)
+        environment = copy.describe_environment()
+        try:
+            result = self._check(self._build_verifier(copy, submission, is_cancelled), submission)
+        finally:
+            warnings = copy.close()
+        result = replace(result, warnings=warnings)
+        if result.report and result.report.has_passed:
+            self._last_pass = _Pass(key=submission.key, environment=environment, time=time.time(), result=result)
+        return result
 
     def _build_verifier(self, copy: LocalCopy, submission: Submission, is_cancelled: Callable[[], bool]) -> Verifier:
         """Of the repository's settings, only the patterns for tests count. No file may name a command."""
@@ -117,3 +132,8 @@ class CheckRunner:
         if submission.has_untested_predecessor and not (command.failure or blindness):  # its code may never load
             blindness = replace(check_change(verifier, since_reference), doubt="installed").examine().blindness
         return Result(report=report, obstacle=blindness)
+
+
+def _open_copy(folder: Path, submission: Submission) -> LocalCopy:
+    clone = Repository(submission.root)
+    return LocalCopy(folder, clone, borrow(clone, folder / "source"), submission.commit)

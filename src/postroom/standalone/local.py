@@ -14,7 +14,7 @@ from postroom.sandbox.isolation import activate
 from postroom.standalone.attempt import require_honest_exit_code, show_results
 from postroom.standalone.configuration import Configuration
 from postroom.standalone.local_copy import LocalCopy
-from postroom.standalone.local_folder import lock_local_folder
+from postroom.standalone.local_folder import lock_local_folder, take_turn_to_test
 from postroom.standalone.local_recipe import choose_recipe
 from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
 from postroom.standalone.revisions import find_revisions
@@ -50,7 +50,10 @@ class LocalCheck:
         """Return the report, or raise CannotCheck or OSError."""
         say_once = cache(lambda: self.dialog.say("Waiting for another check of this repository."))
         data = Path(self.configuration.sandbox.data)
-        with lock_local_folder(data, self.clone.folder, while_waiting=say_once) as folder:
+        with (
+            lock_local_folder(data, self.clone.folder, while_waiting=say_once) as folder,
+            take_turn_to_test(folder, self.clone.folder, while_waiting=say_once),
+        ):
             work_tree = borrow(self.clone, folder / "source")
             revisions = find_revisions(
                 work_tree, self.options, runner_base=self.configuration.base, private=(), dialog=self.dialog

@@ -39,8 +39,10 @@ class LocalCopy:
 
     def describe_environment(self) -> str:
         """Return a digest that changes with the clone's ignored files, and with the packages outside of it."""
+        entries = self._variables.get("PATH", "").split(":")
+        outside = [entry for entry in entries if not Path(entry).is_relative_to(self._folder)]  # it may not exist yet
         changed_at = {}
-        for folder in toolchain.list_package_folders(self._variables):
+        for folder in toolchain.list_package_folders(self._variables | {"PATH": ":".join(outside)}):
             if not folder.is_relative_to(self._folder):
                 with suppress(OSError):
                     changed_at[str(folder)] = folder.stat().st_mtime_ns

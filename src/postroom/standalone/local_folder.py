@@ -20,25 +20,12 @@ _LOCKS = ".locks"
 
 
 @contextmanager
-def lock_local_folder(
-    data: Path, clone: Path, *, while_waiting: Callable[[], None], at_once: int | None = None
-) -> Iterator[Path]:
-    """Yield the folder of a clone or worktree, as soon as it is its turn. `while_waiting` may raise to give up.
-
-    The checks of one repository take turns, since they may share ports and databases. Of those that give `at_once`,
-    only that many run on the machine.
-    """
+def lock_local_folder(data: Path, clone: Path, *, while_waiting: Callable[[], None]) -> Iterator[Path]:
+    """Yield the folder of a clone or worktree, as soon as it is free. `while_waiting` may raise to give up."""
     root = _choose_root(data, clone)
     folder = root / digest(str(clone))[:8]
-    repository = root / _LOCKS / digest(repository_name(clone))[:16]
-    slots = [root / _LOCKS / f"slot-{number}" for number in range(at_once or 0)]
-    for path in (folder, repository, *slots):
-        path.mkdir(0o700, parents=True, exist_ok=True)
-    with (
-        take_turn([repository], while_waiting=while_waiting),
-        take_turn(slots, while_waiting=while_waiting) if slots else nullcontext(),
-        take_turn([folder], while_waiting=while_waiting),
-    ):
+    folder.mkdir(0o700, exist_ok=True)
+    with take_turn([folder], while_waiting=while_waiting):
         folder.touch()
         try:
             yield folder
@@ -49,6 +36,27 @@ def lock_local_folder(
             hint = "free some space there, or move large ignored files out of the clone"
             raise CannotCheck(f"the disk is full, so the copy in {folder} was removed", hint=hint) from None
     _empty_unused(root)
+
+
+@contextmanager
+def take_turn_to_test(
+    folder: Path, clone: Path, *, while_waiting: Callable[[], None], at_once: int | None = None
+) -> Iterator[None]:
+    """Wait until the tests may run in `folder`, which the caller has locked.
+
+    The checks of one repository take turns, since they may share ports and databases. Of those that give `at_once`,
+    only that many run on the machine.
+    """
+    locks = folder.parent / _LOCKS
+    repository = locks / digest(repository_name(clone))[:16]
+    slots = [locks / f"slot-{number}" for number in range(at_once or 0)]
+    for path in (repository, *slots):
+        path.mkdir(0o700, parents=True, exist_ok=True)
+    with (
+        take_turn([repository], while_waiting=while_waiting),
+        take_turn(slots, while_waiting=while_waiting) if slots else nullcontext(),
+    ):
+        yield
 
 
 def _choose_root(data: Path, clone: Path) -> Path:
