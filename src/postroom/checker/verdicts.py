@@ -50,7 +50,8 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
     if work.is_uncommitted and findings:
         findings.append(Finding("uncommitted_work", commit=submission.head))
     verdict, summary = _choose_verdict(submission, result, findings)
-    warnings = [*_list_lines(findings, "warning"), *submission.warnings, *result.warnings, *work.warnings]
+    reported = _list_lines(findings, "warning")
+    warnings = [*reported, *submission.warnings, *result.warnings, *work.warnings]
     if submission.lacking and verdict != "failed":
         warnings.insert(0, f"Incomplete, since {_describe_lacking(submission.lacking)}")
         verdict = "incomplete"
@@ -61,7 +62,8 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
     if result.has_new_failure:
         return Judgement(work, describe_failure(result, f"{work.revision}, in {work.directory}"), True, findings)
 
-    parts = [work.describe()]
+    unreported = [warning for warning in warnings if warning not in reported]
+    parts = [replace(work, warnings=unreported).describe()]
     if findings:
         parts.append(render(findings, commit=submission.commit[:7], all_notes=True))
         parts += [*filter(None, map(advise, findings)), IS_DATA]

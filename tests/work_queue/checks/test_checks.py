@@ -61,7 +61,9 @@ async def test_a_late_report_is_mailed(ann, monkeypatch):
     result = await tool_result(ann.client, "verify")
     assert "its report comes as a message" in result["content"][0]["text"]
     await ann.answer("passed")
-    assert await ann.mail(after_s=4) == ["The report that you asked for is ready.\nIt has passed."]
+    assert await ann.mail(after_s=4) == [
+        "The report that you asked for is ready. Go on with your work.\nIt has passed."
+    ]
 
 
 async def test_the_lease_lasts_as_long_as_the_check(ann, person):
@@ -171,7 +173,7 @@ async def test_a_step_gets_the_commits_of_its_repository_and_the_plans_start(ann
     a, b, c, d = (step.id for step in plan.steps)
     await ann.finish(a)
     await ann.finish(b, commit=OTHER, branch="agent/ann", warnings=["test_total is now skipped"])
-    await ann.finish(c, repository="docs")
+    await ann.finish(c, repository="docs", warnings=[f"{'test_total, ' * 50}and 3 more are gone"])
 
     claimed = await lead.claim(d, commit=OTHER)
     assert claimed.merge_command == f"git merge --no-edit {OTHER[:12]}"
@@ -183,6 +185,8 @@ async def test_a_step_gets_the_commits_of_its_repository_and_the_plans_start(ann
     assert [start["commit"] for start in request["starts"]] == [OTHER]
     [notice] = await lead.mail()
     assert f"{b} by ann: checked, 1 warning; agent/ann at {OTHER[:12]}\n⚠️ test_total is now skipped" in notice
+    assert "[…]" in notice
+    assert "and 3 more are gone" in notice
 
 
 async def test_an_agent_is_not_told_to_merge_its_own_uncommitted_files(ann, person):

@@ -224,6 +224,6 @@ async def _mail_answers(tx: Transaction) -> list[Change]:
         if check.kind == "completion":
             text = f"Your work on {check.todo_id} was sent back; {FIX_AND_REPEAT}.\n{answer.text}"
         else:
-            text = f"The report that you asked for is ready.\n{answer.text}"
+            text = f"The report that you asked for is ready. Go on with your work.\n{answer.text}"
         changes += await MessageStore(tx).send(notice_for(check.agent, text, check.todo_id))
     return changes

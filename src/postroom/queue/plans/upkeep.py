@@ -57,9 +57,17 @@ async def _describe_verdicts(tx: Transaction, id: str) -> str:
     lines = []
     for todo_id, work in list(works.items())[:MAX_VERDICTS]:
         lines.append(f"{todo_id} by {work.agent}: {work.label}; {work.revision or 'no commit'}")
-        lines += [f"⚠️ {warning[:MAX_WARNING]}" for warning in work.warnings[:MAX_VERDICTS]]
+        lines += [f"⚠️ {_shorten(warning)}" for warning in work.warnings[:MAX_VERDICTS]]
     lines.append(f"For all verdicts, and the branch that was tested: postroom plan show {id}")
     return printable("".join(f"\n{line}" for line in lines))
+
+
+def _shorten(warning: str) -> str:
+    """A long warning begins with the names of tests, and ends with what is wrong with them."""
+    if len(warning) <= MAX_WARNING:
+        return warning
+    half = MAX_WARNING // 2
+    return f"{warning[:half]}[…]{warning[-half:]}"
 
 
 async def _notify(id: str, tx: Transaction) -> list[Change]:
