@@ -50,6 +50,7 @@ def test_after_an_interruption_the_agent_is_told_of_its_own_failure_only(team):
     assert mail["body"].startswith("Your last turn has broken the check.")
     assert "test_total fails here, and not on the files before your turn" in mail["body"]
     assert "test_tax fails here and on the files before your turn" in mail["body"]
+    assert not [line for line in mail["body"].splitlines() if "❌" in line and "test_tax" in line]
 
 
 class Turns:

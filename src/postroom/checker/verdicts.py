@@ -113,6 +113,8 @@ def _choose_verdict(submission: Submission, result: Result, findings: Sequence[F
 
 
 def _list_failures(findings: Sequence[Finding]) -> list[str]:
+    if any(finding.kind == "new_failures" for finding in findings):  # `check_fails` names the old ones too
+        findings = [finding for finding in findings if finding.kind != "check_fails"]
     ignored = [finding for finding in findings if finding.kind == "ignored_failures"]
     return _list_lines(findings, "failure") or _list_lines(ignored, "warning")
 
