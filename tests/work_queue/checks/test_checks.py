@@ -204,3 +204,20 @@ async def test_only_its_own_token_speaks_for_a_checker_and_a_commit_is_no_comman
     await ann.propose(await ann.claim(await person.create("inbox", "X")))
     with pytest.raises(Invalid, match="whole id of a commit"):
         await ann.answer("passed", commit="HEAD; make clean")
+
+
+async def test_three_broken_turns_are_mailed_and_then_none_until_a_person_begins_one(start, post):
+    ann = await start("ann", checks_turns=True)
+
+    async def break_turn():
+        """Return the mail about a turn. That mail is the cause of a turn that follows at once."""
+        for working in (1, 0):
+            await post.app.state.database.run("sessions.save", agent="ann", inbox=None, working=working, memory="{}")
+            await post.let_pass(0)
+        turn = (await ann.call_as_checker("GET", ""))["turn"]
+        await ann.call_as_checker("POST", "/turn-failures", {"turn": turn, "text": "test_total fails"})
+        return await ann.mail()
+
+    assert [len(await break_turn()) for _ in range(4)] == [1, 1, 1, 0]
+    await post.let_pass(10)
+    assert await break_turn() == ["Your last turn has broken the check.\ntest_total fails"]

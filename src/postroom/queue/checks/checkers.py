@@ -107,6 +107,12 @@ class Checkers:
             changed = await self._db.run("checks.follow_turns")
             self._db.signals.publish(Change(f"checker:{id}") for (id,) in changed)
 
+    async def restart_turn(self, agent: str) -> None:
+        """A person has spoken. No hook ends a turn that they have interrupted, and they may have edited files since."""
+        if self._follows_turns:
+            changed = await self._db.run("checks.restart_turn", agent=agent)
+            self._db.signals.publish(Change(f"checker:{id}") for (id,) in changed)
+
     async def tick(self) -> None:
         """Deal with dead checkers, withdraw the requests of lost leases, and mail what no call has collected."""
         checkers = await self._checks.refresh()

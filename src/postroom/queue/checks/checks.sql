@@ -105,6 +105,11 @@ from (
 where checks_turns and checkers.program = seen.program and is_in_turn <> seen.is_working
 returning checkers.id;
 
+-- name: restart_turn
+update checkers set turn_mails = 0, turn = turn + case when is_in_turn then 1 else 0 end
+where checks_turns and program in (select id from agent_ids where agent = :agent)
+returning id;
+
 -- name: count_turn_mail
 update checkers set turn_mails = turn_mails + 1
 where id = :id and turn = :turn and not is_in_turn and turn_mails < :most

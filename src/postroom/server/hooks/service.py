@@ -76,8 +76,7 @@ class Hooks:
                 session.turns = 0
                 await self.messages.resume(caller.name)
                 await self.notices.waker.forgive(caller.name)
-                restarted = await self.db.run("sessions.restart_checked_turn", agent=caller.name)
-                self.db.signals.publish(Change(f"checker:{id}") for (id,) in restarted)
+                await self.checkers.restart_turn(caller.name)
             if said.permission_mode == "bypassPermissions" or (not said.permission_mode and inbox != session.inbox):
                 inbox = None  # in a session that asks for no permission, a message by the socket would open a dialog
             session.inbox, session.brought, session.working, lines = inbox, [], 1, []

@@ -27,12 +27,6 @@ set status = :status, status_since = case when status = :status then status_sinc
     look_at = case when waiting_for is not null then {now} else look_at end
 where name = :agent and adapter is not null and endpoint_id is not null;
 
--- name: restart_checked_turn
--- A person has spoken. No hook ends a turn that they have interrupted, and they may have edited files since.
-update checkers set turn_mails = 0, turn = turn + case when is_in_turn then 1 else 0 end
-where checks_turns and program in (select id from agent_ids where agent = :agent)
-returning id;
-
 -- name: queues
 -- The queues with work for an agent that gets no notices of them.
 select name from queues
