@@ -64,7 +64,7 @@ class Floor(System):
                 for each in claimed:
                     await jobs.run(from_json(each[PAYLOAD_COLUMN]))
                 rows = [{"id": each[0], "lease_id": lease["lease_id"]} for each in claimed]
-                await self.run(cursor, "complete", rows=rows, skip_queues=[], skip_linked=True)
+                await self.run(cursor, "complete", rows=rows, skip_queues=[], skip_linked=True, has_verdict=False)
 
         await asyncio.gather(*map(work, self.cursors))
 
