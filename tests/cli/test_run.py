@@ -108,6 +108,8 @@ def test_the_users_own_entry_or_broken_settings_are_left_alone(variables, outsid
         ("--check-timeout 5m", "--check-timeout needs --check"),
         ("--check=", "--check needs the command that runs your tests"),
         ("--check pytest --check-timeout 0s", "--check-timeout must be at least a second"),
+        ("--check pytest&&", "the shell cannot read --check"),
+        ("--check pytest -q", "put the whole check in quotes"),
         ("--worktree", "--worktree needs a --name"),
         ("--worktree --name ../ann", "--worktree needs a --name"),
     ],

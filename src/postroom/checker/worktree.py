@@ -1,6 +1,7 @@
 """`postroom run --worktree`: an ordinary git worktree for an agent, with a copy of what is installed in the clone."""
 
 import os
+import shlex
 from collections.abc import Callable
 from pathlib import Path
 
@@ -33,7 +34,7 @@ def provide_worktree(clone: Repository, name: str, *, say: Callable[[str], None]
 
     say(f"{name} works in {worktree.folder}, on {worktree.query('branch', '--show-current') or 'a detached HEAD'}.")
     if folder is None:
-        say(f"Postroom never deletes it. To do that: git worktree remove {worktree.folder}")
+        say(f"Postroom never deletes it. To do that: git worktree remove {shlex.quote(str(worktree.folder))}")
         if clone.using(GIT_OPTIONAL_LOCKS="0").query("status", "--porcelain", "--untracked-files=no"):
             say(f"It lacks the uncommitted changes in {clone.folder}.")
     if missing := int(worktree("rev-list", "--count", f"HEAD..{clone.resolve('HEAD')}")):

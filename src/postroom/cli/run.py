@@ -11,7 +11,7 @@ from typing import Any
 import click
 
 from postroom.cli import background, launch_options, output, setup
-from postroom.cli.command import QUEUE, Duration
+from postroom.cli.command import QUEUE, Duration, WrongUsage
 from postroom.core import caller
 from postroom.core.address import SOCKET, data_folder, find_daemon
 from postroom.core.request import call
@@ -19,6 +19,7 @@ from postroom.core.tool_loading import ToolLoading
 from postroom.errors import Invalid, NotFound, PostroomError, Unavailable
 
 CONSENT_FILE = "run-consent"
+QUOTE_CHECK = 'put the whole check in quotes: postroom run --check "pytest -q" -- claude'
 QUESTION = """\
 No daemon is running. Now and at later launches, `postroom run` can:
   - start one in the background (undo: postroom serve --stop)
@@ -75,8 +76,11 @@ def run(
     Put -- before the command: postroom run -- claude --continue
     """
     executable = shutil.which(command[0])
+    if check and "--" in queues:  # as in `--check pytest -q -- claude`
+        raise WrongUsage("-q lacks the name of a queue", hint=QUOTE_CHECK)
     if executable is None:
-        raise NotFound(f"there is no program {command[0]} on the PATH", hint="postroom setup")
+        hint = QUOTE_CHECK if check and "--" in command else "postroom setup"
+        raise NotFound(f"there is no program {command[0]} on the PATH", hint=hint)
     program = Path(executable).name
     workplace = None
     if check is not None or check_turns or check_timeout is not None or worktree:
@@ -105,6 +109,7 @@ def run(
     agent = _attach(queues or ["inbox"], channels, connection)
     os.environ["POSTROOM_AGENT"] = agent["name"]
     if workplace:
+        workplace.require_own_worktree(agent["name"])
         workplace.start_checker(agent["name"], sees_turns=agent["adapter"] == "tmux" or connection is Connection.PLUGIN)
     if connection is Connection.PLUGIN and _uses_local_daemon():
         ToolLoading(data_folder()).begin(agent["name"])
@@ -114,6 +119,8 @@ def run(
     if program == "claude" and not in_pane and not bypasses:
         os.environ[caller.ASKS_PERMISSION] = "1"
     delivery = "in this pane." if in_pane else _describe_delivery(program, connection, bypasses=bypasses)
+    if name and name not in (".", agent["name"]):
+        output.warn(f"the name {name} is in use, so this agent is {agent['name']}.")
     _say(f"{agent['name']} gets its messages {delivery}")
     os.execv(executable, list(command))
 

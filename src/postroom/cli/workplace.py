@@ -3,18 +3,20 @@
 import math
 import os
 import re
+import subprocess
 from functools import partial
 from pathlib import Path
 
 import click
 
-from postroom.checker.launch import CheckOptions, require_repository, start_checker
+from postroom.checker.launch import TIMEOUT_S, CheckOptions, require_repository, start_checker
 from postroom.checker.neighbours import warn_of_neighbours
 from postroom.cli import output
 from postroom.cli.command import WrongUsage
 from postroom.cli.serve import has_settings, load_settings
 from postroom.core.address import data_folder
 from postroom.core.request import call
+from postroom.errors import Conflict
 
 _BRANCH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
 _say = partial(click.echo, err=True)
@@ -31,11 +33,14 @@ class Workplace:
             raise WrongUsage(f"{option} needs --check", hint=f"postroom run --check pytest {option} …")
         if check is not None and not check.strip():
             raise WrongUsage("--check needs the command that runs your tests", hint="postroom run --check pytest …")
+        if check is not None:
+            _require_valid_syntax(check)
         if timeout_s == 0:
             raise WrongUsage("--check-timeout must be at least a second")
         if has_worktree and not (name and _BRANCH_NAME.fullmatch(name)):
             hint = "postroom run --name ann --worktree …"
-            raise WrongUsage("--worktree needs a --name of letters, digits, dots, dashes and underscores", hint=hint)
+            rule = "of letters, digits, dots, dashes and underscores" if name else "for its folder and branch"
+            raise WrongUsage(f"--worktree needs a --name {rule}", hint=hint)
         self._worktree_name = name if has_worktree else None
         self._git = require_repository("--worktree" if check is None else "--check")
         self._options = None
@@ -50,6 +55,12 @@ class Workplace:
         if self._worktree_name:
             self._enter_worktree(self._worktree_name)
         self._variables = dict(os.environ)
+
+    def require_own_worktree(self, agent: str) -> None:
+        """The daemon gives an agent another name if the one that it has asked for is in use."""
+        name = self._worktree_name
+        if name and agent != name:
+            raise Conflict(f"{name} is running already, in {self._git.folder}", hint="choose another --name")
 
     def start_checker(self, agent: str, *, sees_turns: bool) -> None:
         options = self._options
@@ -74,5 +85,16 @@ class Workplace:
         if self._git.folder != clone.folder:
             os.environ.update(variables_for_worktree(os.environ, clone=clone.folder, worktree=self._git.folder))
         folder = self._git.folder / subfolder
-        os.chdir(folder if folder.is_dir() else self._git.folder)
+        if not folder.is_dir():
+            output.warn(f"the worktree has no folder {subfolder}, so the agent and its check start at the top.")
+            folder = self._git.folder
+        os.chdir(folder)
         os.environ["PWD"] = os.getcwd()
+
+
+def _require_valid_syntax(command: str) -> None:
+    shell = subprocess.run(
+        ["/bin/sh", "-n", "-c", command], capture_output=True, text=True, errors="replace", timeout=TIMEOUT_S
+    )
+    if shell.returncode:
+        raise WrongUsage(f"the shell cannot read --check: {shell.stderr.strip()}")
