@@ -1,10 +1,13 @@
 """`postroom run --check` and `--worktree`, with a real daemon, real checkers and shells as agents."""
 
+import subprocess
+
 import psutil
 import pytest
 
 from checker.support import BREAK, CHECK, feature, is_running
 from commands import refuse
+from patience import PATIENCE_S
 from processes import serve, wait_until
 from runners.repositories import sh
 
@@ -87,7 +90,7 @@ def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):
     ("before", "check", "change", "verdict", "summary"),
     [
         (":", CHECK, ":", "unchanged", "no test has run"),
-        (f"{feature('tax')}; {BREAK}", CHECK, feature("fee"), "old_failures", "1 test still fails: Cart"),
+        (f"{feature('tax')}; {BREAK}", CHECK, feature("fee"), "old_failures", "1 in all: Cart"),
         (":", "no-such-runner", feature("fee"), "unchecked", "no-such-runner"),
         (":", "true", feature("fee"), "unchecked", "although every source file is broken"),
     ],
@@ -125,6 +128,21 @@ def test_a_skipped_test_is_a_warning_in_the_creators_notice(team):
     assert "Verdict: checked" in notice
     assert "test_total passed on the starting commit, and is now skipped" in notice
     assert f"agent/ann at {commit[:12]}" in notice
+
+
+@pytest.mark.parametrize("is_needed", [True, False])
+def test_new_ignored_files_are_a_warning_only_if_the_tests_need_them(team, is_needed):
+    ann = team.start("ann")
+    plan, id = team.plan(rates=[])
+    ann.claim(id)
+    ann.do("echo 'local_*' >> .gitignore; echo 'RATE = 3' > src/local_rates.py")
+    if is_needed:
+        ann.do("echo 'from local_rates import RATE' >> src/cart.py")
+    ann.do(feature("tax"))
+    work = ann.complete(id)
+    assert work["verdict"] == "passed"
+    assert any("src/local_rates.py" in warning for warning in work["warnings"]) == is_needed
+    assert ("Tested: the branch" in team.run("plan", "show", plan)) != is_needed
 
 
 def test_without_a_check_only_the_place_is_recorded(team):
@@ -210,6 +228,16 @@ def test_the_work_of_a_killed_agent_still_gets_its_verdict(team, gate, change, s
     assert todo["work"]["verdict"] == ("failed" if change else "passed")
 
 
+def test_accepting_in_mid_check_hands_over_the_uncommitted_files(team, gate):
+    _, id = begin_check(team, gate, feature("tax", commits=False))
+    team.await_todo(id, lambda todo: todo["work"]["is_uncommitted"])
+    work = team.ask("todo", "accept", id)["work"]
+    assert work["verdict"] == "by_hand"
+    assert work["warnings"] == ["Its check had not finished"]
+    assert "src/tax.py" in sh(team.clone, f"git ls-tree -r --name-only {work['commit']}")
+    wait_until(lambda: has_ended(gate.runs[0]))
+
+
 def test_a_killed_checker_asks_the_person_and_leaves_no_test_running(team, gate):
     ann, id = begin_check(team, gate)
     ann.find_checker().kill()
@@ -281,6 +309,18 @@ def test_two_agents_in_one_folder_are_warned(team):
     bob.claim(id)
     bob.do(feature("tax"))
     assert warning in bob.complete(id)["warnings"]
+
+
+def test_the_worktree_of_a_running_agent_is_not_given_to_another(team):
+    ann = team.start("ann", "--worktree")
+    assert f"git worktree remove '{ann.folder}'" in ann.greeting
+    command = ["postroom", "run", "--name", "ann", "--worktree", "--", "true"]
+    second = subprocess.run(
+        command, cwd=team.clone, env=team.variables, capture_output=True, text=True, timeout=PATIENCE_S
+    )
+    assert second.returncode == 1
+    assert "ann is running already" in second.stderr
+    assert "the name ann is in use, so this agent is ann-2" in team.start("ann", check=None).greeting
 
 
 def test_secrets_are_redacted_before_they_are_stored(team):

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
+from pathlib import Path
 from typing import Any
 
 from postroom.checker.connection import Connection
@@ -20,6 +21,7 @@ from postroom.git.repository import GitError, Repository
 from postroom.git.uncommitted import UnresolvedConflicts
 from postroom.sandbox.redaction import Redactor
 from postroom.standalone.local_copy import read_secret_files
+from postroom.verify.environment.installed import list_ignored
 
 _EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
 
@@ -35,6 +37,8 @@ class Answers:
         self._jobs = jobs
         self._find_folder = find_folder
         self._answered: set[str] = set()
+        self._ignored_at_start: dict[tuple[Path, str | None], set[str]] = {}
+        """By folder and todo."""
         self.submissions: dict[str, Submission] = {}
         """By the id of each request that has no answer yet."""
 
@@ -68,15 +72,25 @@ class Answers:
         with suppress(OSError):  # the work is then measured from the agent's launch
             folder = self._find_folder(request.directory)
             start = folder.read_files()
+            self._ignored_at_start.setdefault((folder.root, request.todo_id), set(list_ignored(folder.git)))
             folder.fetch_predecessors(request)  # so that the claim's command can merge them
             self._connection.record_start(request.id, start)
+
+    def _submit(self, request: CheckRequest) -> Submission:
+        launch = self._launch
+        folder = self._find_folder(request.directory)
+        submission = folder.submit(request, Start(commit=launch.head, head=launch.head, time=launch.time))
+        earlier = self._ignored_at_start.get((folder.root, request.todo_id))
+        if earlier is None:
+            return submission
+        return replace(submission, new_ignored=folder.list_new_ignored(earlier))
 
     def _judge(self, request: CheckRequest, work: Work) -> dict[str, Any] | None:
         """Return None while the check runs."""
         launch = self._launch
-        if request.id not in self.submissions:
-            at_launch = Start(commit=launch.head, head=launch.head, time=launch.time)
-            self.submissions[request.id] = self._find_folder(request.directory).submit(request, at_launch)
+        is_new = request.id not in self.submissions
+        if is_new:
+            self.submissions[request.id] = self._submit(request)
         submission = self.submissions[request.id]
         work = replace(
             work,
@@ -91,6 +105,8 @@ class Answers:
             return _as_json(refusal)
         result = self._jobs.result_of(submission)
         if result is None:
+            if is_new and request.kind == "completion":  # a person may accept these files before the verdict
+                self._connection.answer(request.id, _as_json(Judgement(replace(work, verdict="checking"), "Checking")))
             return None
 
         warnings = [warn_of_neighbours(self._connection.list_agents(), name=request.agent, root=submission.root)]

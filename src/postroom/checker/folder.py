@@ -2,7 +2,7 @@
 
 import os
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -11,6 +11,7 @@ from urllib.parse import quote
 from postroom.checker.submission import Submission
 from postroom.core.check_requests import CheckRequest, Handover, Start
 from postroom.core.repository import repository_name
+from postroom.git.generated import stamp_files
 from postroom.git.inclusion import has_changes_of, keeps_files
 from postroom.git.limits import some_of
 from postroom.git.merging import merge_commit
@@ -18,6 +19,7 @@ from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
 from postroom.git.uncommitted import UnresolvedConflicts, commit_work
 from postroom.standalone.model import CannotCheck
 from postroom.standalone.revisions import find_default_base
+from postroom.verify.environment.installed import list_ignored
 from postroom.verify.evidence.model import Base
 
 HANDED_OVER = "refs/postroom/work"
@@ -100,6 +102,11 @@ class AgentFolder:
             patch_command=self._describe_patch(commit, lacking),
             warnings=_warn_of_left_out(files.left_out),
         )
+
+    def list_new_ignored(self, earlier: Container[str]) -> tuple[str, ...]:
+        """Return the outermost ignored paths that are new, without installed packages and caches of tools."""
+        paths = [path for path in list_ignored(self.git) if path not in earlier]
+        return tuple(path for path in paths if stamp_files(self.root, [path]))
 
     def has_tree(self, tree: str) -> bool:
         """Return whether the folder's files are still these."""

@@ -35,14 +35,23 @@ class Result:
     has_new_failure: bool = False
     obstacle: str = ""
     """Why there is no verdict."""
+    needs_ignored: bool = False
+    """The tests fail without the ignored files that were made during the work."""
     warnings: list[str] = field(default_factory=list)
+
+    @property
+    def passes(self) -> bool:
+        """The command passes, and not only apart from old failures."""
+        kinds = {finding.kind for finding in self.report.findings} if self.report else set()
+        return "check_passes" in kinds and "ignored_failures" not in kinds
 
 
 @dataclass(frozen=True, kw_only=True)
-class _Pass:
-    """A result that can be used again."""
+class _Run:
+    """A result, and what it depends on."""
 
     key: object
+    omit: tuple[str, ...]
     environment: str
     time: float
     result: Result
@@ -50,7 +59,7 @@ class _Pass:
     def serves(self, submission: Submission, folder: Path) -> bool:
         if submission.key != self.key or time.time() > self.time + REUSE_S:
             return False
-        return _open_copy(folder, submission).describe_environment() == self.environment
+        return _open_copy(folder, submission, self.omit).describe_environment() == self.environment
 
 
 class CheckRunner:
@@ -59,7 +68,7 @@ class CheckRunner:
     def __init__(self, launch: Launch) -> None:
         self._launch = launch
         self._longest_pass_s: float | None = None
-        self._last_pass: _Pass | None = None
+        self._last_pass: _Run | None = None
 
     def run(self, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
         """Return the result, or raise Interrupted."""
@@ -79,16 +88,28 @@ class CheckRunner:
             return Result(obstacle=str(error))
 
     def _check_in(self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
-        copy = _open_copy(folder, submission)
+        """Check the files as a clone would have them. If that fails, the work may depend on its ignored files."""
+        run = self._check_copy(folder, submission, is_cancelled, omit=submission.new_ignored)
+        if submission.new_ignored and not run.result.passes:
+            without = run.result
+            run = self._check_copy(folder, submission, is_cancelled, omit=())
+            if run.result.passes or (without.has_new_failure and not run.result.has_new_failure):
+                run = replace(run, result=replace(run.result, needs_ignored=True))
+        if run.result.report and run.result.report.has_passed:
+            self._last_pass = run
+        return run.result
+
+    def _check_copy(
+        self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool], *, omit: tuple[str, ...]
+    ) -> _Run:
+        copy = _open_copy(folder, submission, omit)
         environment = copy.describe_environment()
         try:
             result = self._check(self._build_verifier(copy, submission, is_cancelled), submission)
         finally:
             warnings = copy.close()
         result = replace(result, warnings=warnings)
-        if result.report and result.report.has_passed:
-            self._last_pass = _Pass(key=submission.key, environment=environment, time=time.time(), result=result)
-        return result
+        return _Run(key=submission.key, omit=omit, environment=environment, time=time.time(), result=result)
 
     def _build_verifier(self, copy: LocalCopy, submission: Submission, is_cancelled: Callable[[], bool]) -> Verifier:
         """Of the repository's settings, only the patterns for tests count. No file may name a command."""
@@ -134,6 +155,6 @@ class CheckRunner:
         return Result(report=report, obstacle=blindness)
 
 
-def _open_copy(folder: Path, submission: Submission) -> LocalCopy:
+def _open_copy(folder: Path, submission: Submission, omit: tuple[str, ...]) -> LocalCopy:
     clone = Repository(submission.root)
-    return LocalCopy(folder, clone, borrow(clone, folder / "source"), submission.commit)
+    return LocalCopy(folder, clone, borrow(clone, folder / "source"), submission.commit, omit)

@@ -31,10 +31,13 @@ class Submission:
     """The predecessors whose work the files lack."""
     patch_command: str = ""
     """Adds that work without writing to the git directory."""
+    new_ignored: tuple[str, ...] = ()
+    """The ignored files and folders that were made during the work, and which a clone would not have."""
     warnings: list[str] = field(default_factory=list)
     wants_evidence: bool = True
 
     @property
     def key(self) -> tuple[object, ...]:
         """Equal for submissions on which the same runs are performed."""
-        return self.root, self.tree, self.base, self.reference, self.has_untested_predecessor, self.wants_evidence
+        files = (self.root, self.tree, self.new_ignored)
+        return *files, self.base, self.reference, self.has_untested_predecessor, self.wants_evidence

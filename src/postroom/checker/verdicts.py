@@ -16,8 +16,9 @@ from postroom.verify.reporting.text import render
 
 MAX_FAILURE_LINES = 30
 MAX_FAILURE_CHARACTERS = 3000
-_NO_PROOF = ("no_test_ran", "ended_early", "ignored_failures")
-"""With these findings, the exit code 0 does not mean that the tests pass."""
+_NO_PROOF = ("no_test_ran", "ended_early", "ignored_failures", "ignored_files")
+"""With these findings, the exit code 0 does not mean that the tests of the commit pass."""
+_NO_OWN_WORK = "all of its files are earlier work; "
 _CANNOT_COMPARE = "the check fails on the starting commit too, and the failures cannot be compared"
 
 
@@ -49,12 +50,15 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
     findings = list(result.report.findings) if result.report else []
     if work.is_uncommitted and findings:
         findings.append(Finding("uncommitted_work", commit=submission.head))
+    if result.needs_ignored:
+        findings.append(Finding.about("ignored_files", submission.new_ignored))
     verdict, summary = _choose_verdict(submission, result, findings)
     reported = _list_lines(findings, "warning")
     warnings = [*reported, *submission.warnings, *result.warnings, *work.warnings]
     if submission.lacking and verdict != "failed":
         warnings.insert(0, f"Incomplete, since {_describe_lacking(submission.lacking)}")
         verdict = "incomplete"
+        summary = summary.removeprefix(_NO_OWN_WORK)
     kinds = {finding.kind for finding in findings}
     has_passed = "check_passes" in kinds and kinds.isdisjoint(_NO_PROOF) and not result.obstacle
     work = replace(work, verdict=verdict, summary=summary, warnings=warnings)
@@ -104,12 +108,12 @@ def _choose_verdict(submission: Submission, result: Result, findings: Sequence[F
         verdict = "old_failures"
         summary = old.describe()
         if old.kind == "old_failures":
-            summary = f"{old.count:,} {'test still fails' if old.count == 1 else 'tests still fail'}: {summary}"
+            summary = f"{old.count:,} in all: {summary}"
     if submission.has_own_work:
         return verdict, summary
     if submission.joins_work:
         return verdict, f"{summary}; the change only merges earlier work"
-    return "unchanged", f"all of its files are earlier work; {summary}"
+    return "unchanged", _NO_OWN_WORK + summary
 
 
 def _list_failures(findings: Sequence[Finding]) -> list[str]:

@@ -68,9 +68,16 @@ class Work(Checkout):
         return json.dumps(asdict(self))
 
     @property
+    def _verdict_label(self) -> str:
+        """A check that has not worked must not look like an agent without one."""
+        if self.verdict == "unchecked" and self.check:
+            return "could not be checked"
+        return LABELS[self.verdict]
+
+    @property
     def short_label(self) -> str:
         """The verdict, and the number of its warnings."""
-        label = LABELS[self.verdict]
+        label = self._verdict_label
         if self.warnings:
             label += f", {len(self.warnings)} warning{'s' if len(self.warnings) > 1 else ''}"
         return label
@@ -86,7 +93,7 @@ class Work(Checkout):
     @property
     def headline(self) -> str:
         """The verdict with its reason."""
-        label = LABELS[self.verdict]
+        label = self._verdict_label
         return f"{label}: {self.summary}" if self.summary else label
 
     @property

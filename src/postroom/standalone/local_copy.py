@@ -1,7 +1,7 @@
 """The copy of a user's clone in which `postroom verify --local` and the checkers run the tests."""
 
 import posixpath
-from collections.abc import Callable
+from collections.abc import Callable, Container
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -26,11 +26,13 @@ from postroom.verify.results import Results, digest
 class LocalCopy:
     """Serves one check of one commit, in a folder that the caller has locked. It writes nothing into the clone."""
 
-    def __init__(self, folder: Path, clone: Repository, work_tree: Repository, commit: str) -> None:
+    def __init__(
+        self, folder: Path, clone: Repository, work_tree: Repository, commit: str, omit: Container[str] = ()
+    ) -> None:
         """`work_tree` is what `borrow` has written into `folder / "source"`, and `commit` has the clone's files."""
         self._folder = folder
         self.source = Repository(folder / "source")
-        self.installed = list_installed(clone, work_tree, commit)
+        self.installed = list_installed(clone, work_tree, commit, omit)
         self.workspace = CopiedWorkspace(
             folder, clone=clone.folder, source=self.source, installed=self.installed, commit=commit
         )

@@ -28,7 +28,7 @@ async def test_only_a_checked_step_is_green_in_the_graph(ann, person, browser):
     page = await read(browser, f"/plans/{plan.id}")
     nodes = [node.partition("</a>")[0] for node in page.split('id="node-')[1:]]
     assert ['<svg class="done"' in node for node in nodes] == [True, False, False]
-    for node, text in zip(nodes, [">checked<", ">not checked<", ">checking with ann<"], strict=True):
+    for node, text in zip(nodes, [">checked<", ">could not be checked<", ">checking with ann<"], strict=True):
         assert text in node
 
     await ann.answer("passed")

@@ -86,7 +86,10 @@ class Checkers:
     async def record_answer(self, caller: Caller, id: str, check_id: str, answer: Answer) -> None:
         """Store an answer, and end the attempt if that is what it means. A late or repeated one changes nothing."""
         checker = await self._get(caller, id)
-        await self._apply(checker, check_id, answer)
+        if answer.work.verdict == "checking":
+            await self._db.transaction(lambda tx: _show_submitted(tx, checker, check_id, answer.work))
+        else:
+            await self._apply(checker, check_id, answer)
 
     async def mail_turn_failure(self, caller: Caller, id: str, failure: TurnFailure) -> None:
         """Tell the agent, unless it has begun another turn or has been told too often."""
@@ -211,6 +214,13 @@ class Checkers:
             return await _withdraw(tx)
 
         self._todos.transitions.publish(await self._todos.transaction(remove))
+
+
+async def _show_submitted(tx: Transaction, checker: Checker, check_id: str, work: Work) -> None:
+    """Replace the agent's HEAD with the commit that is being checked, which has the uncommitted files too."""
+    for check in await CheckStore(tx).find("open", id=checker.id):
+        if check.id == check_id and check.kind == "completion":
+            await tx.run("checks.set_work", id=check.todo_id, lease_id=check.lease_id, work=work.dump())
 
 
 async def _withdraw(tx: Transaction) -> list[Row]:

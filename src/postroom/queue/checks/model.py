@@ -48,7 +48,7 @@ class WorkReport(Input):
 
 
 class Answer(Input):
-    """A checker's verdict."""
+    """A checker's verdict. With `checking`, it only names the files, and the verdict follows."""
 
     work: Work
     text: Annotated[Note, Field(description="What the agent is told.")]

@@ -108,9 +108,13 @@ class Checks:
             raise Forbidden("only a person may overrule a check", hint="fix the failure, or call ask")
         todo = await self._todos.get(caller, id)
         old = todo.work
+        if old is None and todo.is_finished:
+            raise Conflict(f"todo {todo.id} cannot be accepted: {describe_state(todo)}")
         if old is None:
             raise Conflict(f"no agent has proposed to complete todo {todo.id}", hint=f"postroom todo claim {todo.id}")
-        objection = _ONLY_COMMITS if old.verdict in ("checking", "unchecked") else old.summary
+        objection = old.summary or "Its check had not finished"
+        if old.verdict in ("checking", "unchecked") and old.clone is None:  # no checker has read the folder
+            objection = _ONLY_COMMITS
         warnings = [objection, *old.warnings]
         work = replace(old, verdict="by_hand", summary=f"{caller.name} accepted it", warnings=warnings)
 

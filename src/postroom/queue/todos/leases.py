@@ -142,6 +142,8 @@ class Leases:
         if todo.state == "claimed" and todo.owner == caller.name:
             return Conflict(f"todo {held.id} is yours under another lease_id", hint="get_todo shows it")
         hint = "take it back on its page: postroom open" if caller.is_person else "stop, and claim the next todo"
+        if caller.is_person and todo.state == "pending":
+            hint = f"claim it first: postroom todo claim {todo.id}"
         if caller.is_person and todo.work and not todo.is_finished:
             hint = f"to complete it by hand with the work of {todo.work.agent}: postroom todo accept {todo.id}"
         return Conflict(f"todo {held.id} is not yours: {describe_state(todo)}", hint=hint)

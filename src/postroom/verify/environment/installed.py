@@ -3,7 +3,7 @@
 import os
 import posixpath
 import stat
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -93,8 +93,8 @@ class _Tree:
         return entries
 
 
-def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Installed:
-    """`work_tree` stands in for the clone, and has the `commit` of its present files."""
+def list_installed(clone: Repository, work_tree: Repository, commit: str, omit: Container[str] = ()) -> Installed:
+    """`work_tree` stands in for the clone, and has the `commit` of its present files. `omit` has outermost paths."""
     entries = Listings(work_tree).entries(commit)
     submodules = [path for path, entry in entries.items() if entry.is_submodule]
     own = [*list_ignored(work_tree), *submodules]
@@ -111,7 +111,7 @@ def list_installed(clone: Repository, work_tree: Repository, commit: str) -> Ins
             elif (clone.folder / path).parent.is_dir():
                 origins.setdefault(path, clone.main_folder)
 
-    trees = {path: _Tree(origin, path) for path, origin in origins.items()}
+    trees = {path: _Tree(origin, path) for path, origin in origins.items() if path not in omit}
     room = MAX_BYTES
     for path, tree in sorted(trees.items(), key=lambda item: item[1].size):
         room -= tree.size
