@@ -57,7 +57,7 @@ async def reader(post):
 async def list_all_calls(post, *, id, name):
     """Return a request for every route, page and tool, today's and those of release 0.1."""
     known = {"id": id, "name": name, "wait_s": 0, "queue": "inbox", "source": "forge", "page": "/"}
-    known |= {"client": "claude", "event": "Stop"}
+    known |= {"client": "claude", "event": "Stop", "request_id": "chk_1"}
     calls = list(list_calls(post.app, await build_server().list_tools(), known))
     old_routes.find_route("GET", "/")  # loads the table
     for route in old_routes.ROUTES:
