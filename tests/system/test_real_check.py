@@ -2,10 +2,12 @@
 
 import re
 import shlex
+from pathlib import Path
 
 import pytest
 
 from checker.support import BREAK, CART, CHECK, feature, make_shop
+from leftovers import temporary_folder
 from processes import wait_until
 from system.user import User
 
@@ -32,8 +34,15 @@ THINK_S = 4
 
 
 @pytest.fixture
-def user(tmp_path_factory):
-    user = User(tmp_path_factory.mktemp("home"))
+def home():
+    """Codex's own sandbox hides /dev/shm, where `tmp_path` may be."""
+    with temporary_folder(dir="/tmp") as folder:
+        yield Path(folder).resolve()
+
+
+@pytest.fixture
+def user(home):
+    user = User(home)
     shop = make_shop(user.home.shop)
     user.home.environment["PATH"] = f"{shop}/.venv/bin:{user.home.environment['PATH']}"
     user.let_codex_wait_for_tools()
