@@ -45,16 +45,16 @@ The project has {TEST_FILES} test files that sleep for {TESTS_S} s in all. Its d
 ABOUT_COMPLETE = """\
 For each todo, the agent fixes a function, adds a test, types the tests, commits, and calls `postroom todo complete`.
 That call is timed, and ratios are to the typed tests. Later todos are the median of {rounds}. For the last one, the
-agent first calls the MCP tool `verify`. The goals are a ratio of at most 1.8, and no run of the tests after `verify`.
+agent first calls the MCP tool `verify`.
 """
 ABOUT_TURNS = f"""\
 A turn is the installed hooks UserPromptSubmit and Stop, with no change between them. The agent waits for the hooks,
 whose time is the median of {SHORT_CALLS} turns. The checker works in the background. Its CPU time is the mean, and
-includes that of git. The goal is under 0.1 s.
+includes that of git.
 """
 ABOUT_WORKTREE = """\
 The time is from the call of `postroom run` to the first output of its program, beside a running daemon. Each figure is
-the median of {rounds} new worktrees. The goal is 5 s.
+the median of {rounds} new worktrees.
 """
 ABOUT_CLAIMS = f"""\
 A claim waits until the checker has recorded the agent's files. Each figure is the median of {SHORT_CALLS} calls of
