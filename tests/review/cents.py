@@ -25,7 +25,8 @@ REMARKS = [
 
 
 def write(files):
-    return "".join(f"printf %s {shlex.quote(text)} > {name}\n" for name, text in files.items())
+    folders = "".join(f"mkdir -p {Path(name).parent}\n" for name in files if "/" in name)
+    return folders + "".join(f"printf %s {shlex.quote(text)} > {name}\n" for name, text in files.items())
 
 
 def answer(remarks):

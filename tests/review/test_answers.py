@@ -6,13 +6,14 @@ from contextlib import closing
 import pytest
 from markdown_it import MarkdownIt
 
+from postroom.review import findings
 from postroom.review.answer import Remark, read_message
 from postroom.review.handover import with_reply
-from postroom.review.reviewer import check_out_for_reviewer
 from postroom.review.session import ReviewSession
 from postroom.verify.evidence.model import Finding
 from postroom.verify.reporting.markdown import render
-from review.cents import FIX, REMARKS, TRUE, write
+from review.cents import FIX, INVENTED, REMARKS, TRUE, write
+from review.checkouts import check_out
 from runners.repositories import sh
 
 ANSWER = json.dumps({"summary": "", "remarks": REMARKS[:1]}, indent=2)
@@ -45,8 +46,7 @@ def test_the_authors_reply_is_the_line_that_names_the_test(line):
 
 def test_only_new_test_files_are_taken_and_no_other_edit(reproducer_for):
     reproducer = reproducer_for()
-    change = reproducer.checked.change
-    shell = check_out_for_reviewer(reproducer.verifier, change.commit, base=change.base.commit)
+    shell = check_out(reproducer)
     files = {"test_cents.py": TRUE.replace("not rounded", "hunter2-hunter2"), "test_big.py": "#" * 16_001}
     links = "ln -s test_cents.py test_link.py; ln -s . tests; mkfifo test_pipe.py"
     sh(shell.area.root, write(FIX | files | {"conftest.py": ""}) + links)
@@ -68,10 +68,36 @@ def test_only_new_test_files_are_taken_and_no_other_edit(reproducer_for):
         confirmation = session.confirm([Remark("Wrong", test=name) for name in ["test_cents.py", *refusals]])
     for name, reason in refusals.items():
         assert f"{name} is refused: {reason}" in confirmation.feedback
-    reproduced, unconfirmed = confirmation.findings
+    reproduced, *opinions = confirmation.findings
     assert reproduced.kind == "review_reproduced"
     assert "hunter2" not in str(reproduced)
-    assert unconfirmed.count == len(refusals)
+    assert opinions[0].describe() == "An opinion: Wrong. Its test shows nothing, since it is outside the checkout"
+    assert sum(f"{opinion.remark}{opinion.output}".count("Wrong") for opinion in opinions) == len(refusals)
+
+
+def test_only_a_test_that_passes_refutes_its_remark(reproducer_for):
+    reproducer = reproducer_for()
+    shell = check_out(reproducer)
+    tests = {
+        "test_passes.py": INVENTED,
+        "test_both.py": "import cart\ndef test_it(): assert cart.total([0.1, 0.2]) == 1, cart.total([0.1, 0.2])\n",
+        "test_unloaded.py": "import nothing\n",
+    }
+    sh(shell.area.root, write(tests))
+    with closing(ReviewSession(reproducer, shell, [])) as session:
+        confirmation = session.confirm([Remark(name, test=name) for name in tests])
+    example, opinion, refuted = confirmation.findings
+    assert example.describe() == "An opinion with an example: test_both.py"
+    assert "0.30000000000000004" in example.output  # the failure on the change
+    assert opinion.remark == "test_unloaded.py"
+    assert refuted.count == 1
+
+
+def test_an_earlier_finding_stays_open_while_its_test_cannot_run(reproducer_for):
+    earlier = Finding("review_reproduced", remark="Wrong", test_file="test_a.py", test_source="import nothing\n")
+    [lapsed] = findings.repeat([earlier], reproducer_for())
+    assert lapsed.kind == "review_lapsed"
+    assert lapsed.test_source == earlier.test_source
 
 
 def test_a_finding_stays_text_in_markdown():

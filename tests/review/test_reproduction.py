@@ -35,9 +35,9 @@ def test_only_a_steady_difference_in_behavior_is_reproduced(reproducer_for, tmp_
     expected = {
         TRUE: "reproduced",
         INVENTED: "passes on the change",
-        case("False"): "fails on the base too",
+        case("False"): "example: it fails on the change, and on the base too",
         case("tax.RATE == 7", "tax"): "example",
-        case("False", "nothing"): "fails on the base too",
+        case("False", "nothing"): "unconfirmed: it reaches no assertion",
         "import cart\n": "did not run it",
         case("'round' in inspect.getsource(cart.total)"): "reads the text",
         case("b'fix' not in subprocess.check_output('git ls-files | sed s/tax/fix/', shell=True)"): "runs git",
@@ -46,6 +46,17 @@ def test_only_a_steady_difference_in_behavior_is_reproduced(reproducer_for, tmp_
         failing_in(2, 3, 4, 5): "flaky",
     }
     assert_outcomes(reproducer, expected)
+
+
+@pytest.mark.parametrize("runner", ["small", pytest.param("real", marks=pytest.mark.matrix)])
+def test_a_check_that_names_its_files_runs_the_test_in_their_place(reproducer_for, runner):
+    base = {name: text for name, text in BASE.items() if runner == "small" or name != "pytest.py"}
+    reproducer = reproducer_for(base, check=f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {CHECK} test_cart.py")
+    test = ReviewTest("test_cents.py", TRUE)
+    [outcome] = reproducer.judge([test])
+    finding = findings.with_failing_test(opinions.of_text(""), test, outcome, reproducer)
+    assert finding.kind == "review_reproduced"
+    assert finding.describe_test().startswith("test_cents.py, run in the place of test_cart.py, passes on main")
 
 
 @pytest.mark.matrix

@@ -57,7 +57,12 @@ TABLE = {
     "a silent model": ([READY, turn_result(None, turn=["silent", True])], "AgentTurn released, paused"),
     "a change without a word": ([READY, turn_result(None)], "AgentTurn Verify"),
     "neither a change nor a word": ([READY, turn_result(None, changed=False)], "AgentTurn failed"),
-    "the same, for a comment": (
+    "no word about an earlier attempt's change": (
+        [READY, replace(turn_result(None), changed=False)],
+        "AgentTurn Verify",
+        {"has_earlier_changes": True},
+    ),
+    "neither a change nor a word, for a comment": (
         [READY, turn_result(None, changed=False), PASSED],
         "AgentTurn Verify done",
         {"may_decline": True},

@@ -30,6 +30,11 @@ class FileResult:
         self.hangs = result.step == "check" and result.command.was_cut_off
 
     @property
+    def is_collected(self) -> bool:
+        """Whether the check has run the file, or has tried to."""
+        return bool(self._tests) or self.is_unloaded or self.hangs
+
+    @property
     def failing(self) -> set[Test]:
         return {name for name, counts in self._tests.items() if counts.bad}
 
@@ -84,7 +89,7 @@ class Side:
 
 @contextmanager
 def open_side(verifier: Verifier, commit: str, name: str) -> Iterator[Side]:
-    """Yield a commit whose one setup serves all tests, or raise OSError. No test is there during that setup."""
+    """Yield a commit whose one setup serves all tests, or raise OSError."""
     workspace = verifier.workspace
     assert isinstance(workspace, CheckWorkspace)
     workspace.checkout(commit, verifier.recipe, is_narrowed=True)

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from postroom.git.listings import Listings
 from postroom.programs.markdown import fenced, quoted
-from postroom.review.execution import open_side
+from postroom.review.execution import FileResult, Side, commit_test, open_side
 from postroom.review.findings import test_of
 from postroom.review.intake import ReviewTest
 from postroom.review.opinions import shorten
@@ -25,7 +25,7 @@ def describe_for_author(finding: Finding) -> str:
         return f"{finding.describe()}:\n{quoted(finding.output)}"
     remark = quoted(f"{finding.place} {finding.remark}".strip())
     if not finding.test_source:
-        return f"An opinion without a test:\n{remark}"
+        return f"An opinion that no test confirms:\n{remark}"
     if finding.reply:
         remark += f"\n\nYour earlier reply still stands:\n{quoted(finding.reply)}"
     return f"{remark}\n\n{finding.describe_test()}:\n{fenced(finding.test_source)}\n{fenced(finding.output)}"
@@ -51,15 +51,23 @@ def list_forgotten_tests(
     """
     present = Listings(verifier.git).entries(new)
     names = {verifier.sanitize(check.name): check.name for check in verifier.recipe.checks}
-    checks = {}
-    for finding in findings:
-        if finding.test_source and finding.test_file not in present and finding.check in names:
-            checks[test_of(finding)] = names[finding.check]
-    if not checks:
+    missing = [
+        finding
+        for finding in findings
+        if finding.test_source and finding.test_file not in present and finding.check in names
+    ]
+    if not missing:
         return []
-    with open_side(verifier, new, "the change") as side:
-        passing = [test for test, check in checks.items() if side.run(test, check).passes]
-    if not (passing and old):
-        return passing
-    with open_side(verifier, old, "the change before this turn") as side:
-        return [test for test in passing if side.run(test, checks[test]).fails]
+
+    def run(side: Side, finding: Finding) -> FileResult:
+        return side.run(ReviewTest(finding.test_place or finding.test_file, finding.test_source), names[finding.check])
+
+    with_tests = new  # if all pass, this is the tree that is checked next, which then needs no second setup
+    for finding in missing:
+        with_tests = commit_test(verifier.git, with_tests, test_of(finding))
+    with open_side(verifier, with_tests, "the change") as side:
+        fixed = [finding for finding in missing if run(side, finding).passes]
+    if fixed and old:
+        with open_side(verifier, old, "the change before this turn") as side:
+            fixed = [finding for finding in fixed if run(side, finding).fails]
+    return [test_of(finding) for finding in fixed]

@@ -1,4 +1,4 @@
-"""Turn remarks without a test into findings. The daemon loads this, so it does not import the verifier."""
+"""Turn remarks that no test confirms into findings. The daemon loads this, so it does not import the verifier."""
 
 from collections.abc import Sequence
 
@@ -10,15 +10,20 @@ MAX_OPINIONS = 10
 """Further ones share one line of the report."""
 
 
-def of_opinion(remark: Remark) -> Finding:
+def of_opinion(remark: Remark, reason: str = "") -> Finding:
+    """Return a remark as an opinion. If it has a test, the `reason` says why that shows nothing."""
     paths = [remark.path] if remark.path else []
-    return Finding.about("review_opinion", paths, line=remark.line, remark=shorten(remark.text))
+    return Finding.about("review_opinion", paths, line=remark.line, remark=shorten(remark.text), reason=reason)
 
 
 def of_opinions(remarks: Sequence[Remark]) -> list[Finding]:
-    findings = [of_opinion(remark) for remark in remarks[:MAX_OPINIONS]]
-    if rest := remarks[MAX_OPINIONS:]:
-        findings.append(of_text("\n".join(f"- {remark.place} {remark.text}" for remark in rest)))
+    return join_surplus([of_opinion(remark) for remark in remarks])
+
+
+def join_surplus(opinions: Sequence[Finding]) -> list[Finding]:
+    findings = list(opinions[:MAX_OPINIONS])
+    if rest := opinions[MAX_OPINIONS:]:
+        findings.append(of_text("\n".join(f"- {opinion.place} {opinion.remark}" for opinion in rest)))
     return findings
 
 

@@ -29,13 +29,17 @@ REPEATS = 2
 
 @dataclass(frozen=True)
 class Outcome:
-    """What a test shows. One that `passes` does so on the change."""
+    """What a test shows. One that `passes` does so on the change, and only that refutes its remark."""
 
     status: Literal["reproduced", "example", "passes", "unconfirmed"]
     reason: str
     """A clause."""
     output: str = ""
+    base_output: str = ""
+    """Its failure on the base, if it fails on both sides."""
     check: str = ""
+    place: str = ""
+    """The file in whose place it has run, if the check does not collect its own."""
     unobserved: str = ""
     """A sentence about a condition for `reproduced` that could not be tested."""
 
@@ -54,10 +58,14 @@ def compare(on_base: FileResult, on_change: FileResult) -> Outcome:
         return Outcome("passes", "it passes on the change")
     if not on_change.fails:
         return Outcome("unconfirmed", "it was skipped on the change, or the check did not run it", on_change.output)
-    if on_base.lacks_code and on_change.failing and not on_change.lacks_code:
+    reaches_assertion = bool(on_change.failing) and not on_change.lacks_code
+    if on_base.lacks_code and reaches_assertion:
         return Outcome("example", "it fails on the change, and needs the new code", on_change.output)
+    if on_base.fails and reaches_assertion:
+        return Outcome("example", "it fails on the change, and on the base too", on_change.output, on_base.output)
     if on_base.fails:
-        return Outcome("unconfirmed", "it fails on the base too", on_base.output)
+        reason = "it reaches no assertion on the change, and fails on the base too"
+        return Outcome("unconfirmed", reason, on_change.output, on_base.output)
     if not on_base.passes or (on_change.failing and on_change.failing.isdisjoint(on_base.passing)):
         return Outcome("unconfirmed", "what fails on the change was not seen to pass on the base", on_change.output)
     if on_base.result.coverage and on_base.result.coverage.reads_checkout:
@@ -70,6 +78,7 @@ class Attempt:
     """A test with its first run on each side."""
 
     test: ReviewTest
+    """With the path at which it runs."""
     check: str
     on_base: FileResult
     on_change: FileResult
@@ -120,9 +129,24 @@ class Reproducer:
             attempt.is_repeated = True
         return [self._outcome_of(test) for test in tests]
 
+    def has_passed_in_check(self, test: ReviewTest) -> bool:
+        """Return whether the change has a file at a test's path, and its checks have seen that pass."""
+        return any(FileResult(test, result).passes for result in self.checked.verification.results.values())
+
+    def is_in_change(self, test: ReviewTest) -> bool:
+        """Return whether the change has a test as the reviewer wrote it."""
+        entry = self._listings.entries(self.checked.change.commit).get(test.path)
+        if not (entry and entry.is_file):
+            return False
+        [source] = read_texts(self.verifier.git, [entry.id])
+        return source == test.source
+
     def _outcome_of(self, test: ReviewTest) -> Outcome:
         attempt = self.attempts.get(test)
-        return replace(attempt.outcome, check=attempt.check) if attempt else _NO_CHECK
+        if not attempt:
+            return _NO_CHECK
+        place = "" if attempt.test == test else attempt.test.path
+        return replace(attempt.outcome, check=attempt.check, place=place)
 
     def _run_first(self, checks: dict[ReviewTest, Check]) -> None:
         """Take all tests through one side after the other, since a change of sides may need a setup."""
@@ -130,18 +154,34 @@ class Reproducer:
         base_results = {}
         with open_side(self.verifier, change.base.commit, "the base") as side:
             for test, check in checks.items():
-                limit_s = _hang_limit_s(self.checked.verification.results[check.name])
-                base_results[test] = side.run(test, check.name, limit_s=limit_s, instrument=self._instrument(check))
+                base_results[test] = self._run_on_base(side, test, check)
         with open_side(self.verifier, change.commit, "the change") as side:
             for test, check in checks.items():
-                on_base = base_results[test]
+                placed, on_base = base_results[test]
                 on_change = on_base
                 if not on_base.hangs:  # or no result could confirm it
-                    on_change = side.run(test, check.name, limit_s=_hang_limit_s(on_base.result))
+                    on_change = side.run(placed, check.name, limit_s=_hang_limit_s(on_base.result))
                 outcome = compare(on_base, on_change)
                 self.attempts[test] = Attempt(
-                    test=test, check=check.name, on_base=on_base, on_change=on_change, outcome=outcome
+                    test=placed, check=check.name, on_base=on_base, on_change=on_change, outcome=outcome
                 )
+
+    def _run_on_base(self, base: Side, test: ReviewTest, check: Check) -> tuple[ReviewTest, FileResult]:
+        """Return a test at the path where it has run, and its result.
+
+        A command such as `pytest test.py` collects no new file. The test then takes the place of one that it does.
+        """
+        limit_s = _hang_limit_s(self.checked.verification.results[check.name])
+        instrument = self._instrument(check)
+        result = base.run(test, check.name, limit_s=limit_s, instrument=instrument)
+        places = [file for file in self._list_files(check, like=test.path) if is_test(file, self.verifier.recipe)]
+        if result.is_collected or not places:
+            return test, result
+        placed = test._replace(path=max(places, key=lambda file: _count_shared_folders(file, test.path)))
+        placed_result = base.run(placed, check.name, limit_s=limit_s, instrument=instrument)
+        if placed_result.is_collected:
+            return placed, placed_result
+        return test, result
 
     def _test_further(
         self, attempts: list[Attempt], commit: str, name: str, step: Callable[[Side, Attempt], Outcome]
@@ -172,12 +212,15 @@ class Reproducer:
         """Return the check whose test files are nearest to this one."""
 
         def likeness(check: Check) -> int:
-            report = self.checked.verification.results[check.name].report
-            assert report
-            files = {case.file for case in report.cases if language_of(case.file) == language_of(path)}
-            return max((len(parents([file]) & parents([path])) for file in files), default=-1)
+            return max((_count_shared_folders(file, path) for file in self._list_files(check, like=path)), default=-1)
 
         return max((check for check in self.suites if covers(check, path)), key=likeness, default=None)
+
+    def _list_files(self, check: Check, *, like: str) -> list[str]:
+        """Return the files in the language of `like` whose tests a check has run."""
+        report = self.checked.verification.results[check.name].report
+        assert report
+        return sorted({case.file for case in report.cases if language_of(case.file) == language_of(like)})
 
     def _instrument(self, check: Check) -> Instrument:
         base = self.checked.change.base.commit
@@ -197,6 +240,10 @@ class Reproducer:
     @cached_property
     def _listings(self) -> Listings:
         return Listings(self.verifier.git)
+
+
+def _count_shared_folders(path: str, other: str) -> int:
+    return len(parents([path]) & parents([other]))
 
 
 def _hang_limit_s(usual: CheckResult) -> int:

@@ -31,15 +31,6 @@ def reviewing_program(name: str, arguments: Sequence[str], config: SandboxConfig
     return program_for(name, arguments, repository=config.repository, is_sandboxed=config.sandbox)
 
 
-def check_out_for_reviewer(verifier: Verifier, commit: str, *, base: str) -> Shell:
-    """Return a shell in a checkout that no check uses. If setup fails there, the reviewer can still read and write."""
-    own = verifier.in_other_workspace(FOLDER)
-    if own.workspace.wants_base_check(base):
-        own.run(base, name="the base, to fill the reviewer's caches", only={})
-    own.run(commit, name="the reviewer's checkout", only={})
-    return replace(own.shell, area=own.workspace.area)
-
-
 @dataclass
 class Reviewer:
     """Serves one review: a turn, and a second one if a test is not confirmed. It has no token for Postroom."""
@@ -54,13 +45,27 @@ class Reviewer:
     _session: str | None = None
     _elapsed_s: float = 0
 
+    def check_out(self, verifier: Verifier, commit: str, *, base: str) -> Shell:
+        """Return a shell in a checkout that no author or check uses. A failed setup does not prevent the review."""
+        own = verifier.in_other_workspace(FOLDER)
+        if self._only_reads:
+            own.workspace.checkout(commit, own.recipe)
+        else:
+            if own.workspace.wants_base_check(base):
+                own.run(base, name="the base, to fill the reviewer's caches", only={})
+            own.run(commit, name="the reviewer's checkout", only={})
+        return replace(own.shell, area=own.workspace.area)
+
     def review(
         self, reproducer: Reproducer, shell: Shell, material: str, *, earlier: Sequence[Finding] = ()
     ) -> list[Finding]:
-        """Return what has become of the `earlier` findings, and the new ones. A failure is a finding too."""
+        """Return what has become of the `earlier` findings, and the new ones.
+
+        A failure of the program is a finding too. Raise OSError if its workspace cannot be prepared.
+        """
         recipe = reproducer.verifier.recipe
         with closing(ReviewSession(reproducer, shell, earlier)) as session:
-            rules = session.list_rules(may_write=self.program.is_sandboxed or not self.program.is_known)
+            rules = session.list_rules(may_write=not self._only_reads)
             results = reproducer.checked.verification.results
             rules += [task.describe_suite(check, results[check.name]) for check in reproducer.suites]
             rules.append(task.IN_LAST_MESSAGE.format(minutes=self.budget.minutes, form=task.FORM))
@@ -77,6 +82,10 @@ class Reviewer:
                     if read_message(message):
                         result = _conclude(message, session)
             return [*session.earlier, *result.findings]
+
+    @property
+    def _only_reads(self) -> bool:
+        return self.program.is_known and not self.program.is_sandboxed
 
     @property
     def _has_budget(self) -> bool:

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from postroom.git.listings import Listings
 from postroom.programs.markdown import fenced
-from postroom.review import findings, opinions, task
+from postroom.review import findings, instructions, opinions, task
 from postroom.review.answer import Remark
 from postroom.review.intake import Refused, ReviewTest, take_test
 from postroom.review.reproduction import Outcome, Reproducer
@@ -33,7 +33,7 @@ _VERDICTS = {
     "reproduced": "reproduces a regression",
     "example": "is an opinion with an example",
     "passes": "shows no regression",
-    "unconfirmed": "is not confirmed",
+    "unconfirmed": "shows nothing",
 }
 
 
@@ -55,15 +55,24 @@ class _Tried(NamedTuple):
         return f"The test {self.name} {verdict}: {self.outcome.reason}."
 
     def explain(self) -> str:
-        output = self.outcome.output
-        return f"{self.describe()}\n{fenced(output)}" if output else self.describe()
+        parts = [self.describe()]
+        if self.outcome.output:
+            parts.append(fenced(self.outcome.output))
+        if self.outcome.base_output:
+            parts += ["On the base:", fenced(self.outcome.base_output)]
+        return "\n".join(parts)
 
 
 class ReviewSession:
     """Takes tests from the workspace of `shell`. In the sandbox, the reviewer may try them during its turn."""
 
     def __init__(self, reproducer: Reproducer, shell: Shell, earlier: Sequence[Finding]) -> None:
+        """Give the workspace the base's instruction files, and run the earlier tests. Raise OSError."""
         self._reproducer = reproducer
+        change = reproducer.checked.change
+        self._replaced = instructions.restore(
+            shell, reproducer.verifier.git, base=change.base.commit, commit=change.commit
+        )
         self.earlier = findings.repeat(earlier, reproducer)
         self.shell = shell
         """For the reviewer's turns."""
@@ -78,9 +87,12 @@ class ReviewSession:
         self._folder.cleanup()
 
     def list_rules(self, *, may_write: bool = True) -> list[str]:
+        rules = [task.GOAL]
+        if self._replaced:
+            rules.append(task.BASE_INSTRUCTIONS)
         if not (may_write and self._reproducer.suites):
-            return [task.GOAL, task.WITHOUT_TESTS]
-        rules = [task.GOAL, task.WITH_TESTS]
+            return [*rules, task.WITHOUT_TESTS]
+        rules.append(task.WITH_TESTS)
         if self._channel:
             rules.append(task.TRY.format(command=shlex.quote(str(self._channel.command))))
         return rules
@@ -98,32 +110,41 @@ class ReviewSession:
             thread.join()
 
     def confirm(self, remarks: Sequence[Remark]) -> Confirmation:
-        """Judge the tests that the remarks name, as they are in the workspace now."""
+        """Judge the tests that the remarks name, as they are in the workspace now.
+
+        A remark is dropped only if its test passes on the change.
+        """
         verifier = self._reproducer.verifier
         try:
             results = self._try([remark.test for remark in remarks], self._reproducer.judge)
         except OSError as error:
-            return Confirmation([findings.of_failure(verifier.sanitize(f"its tests cannot run: {error}"))], "")
+            failure = findings.of_failure(verifier.sanitize(f"its tests cannot run: {error}"))
+            return Confirmation([failure, *opinions.of_opinions(remarks)], "")
         known = [findings.test_of(finding) for finding in self.earlier]
         confirmed = []
+        unconfirmed = []
         problems = []
         for remark, tried in zip(remarks, results, strict=True):
             verifier.shell.log.announce(tried.describe())
             if not (tried.test and tried.outcome.status in findings.CONFIRMED):
                 problems.append(tried.explain())
+                if tried.outcome.status != "passes":
+                    unconfirmed.append(opinions.of_opinion(remark, tried.outcome.reason))
             elif tried.test not in known:
                 opinion = opinions.of_opinion(remark)
                 confirmed.append(findings.with_failing_test(opinion, tried.test, tried.outcome, self._reproducer))
         confirmed.sort(key=lambda finding: finding.kind != "review_reproduced")
-        if not problems:
-            return Confirmation(confirmed, "")
-        count = Finding("review_unconfirmed", count=len(problems))
-        return Confirmation([*confirmed, count], task.NOT_CONFIRMED.format(problems="\n\n".join(problems)))
+        standing = [*confirmed, *opinions.join_surplus(unconfirmed)]
+        if refuted := len(problems) - len(unconfirmed):
+            standing.append(Finding("review_unconfirmed", count=refuted))
+        feedback = task.NOT_CONFIRMED.format(problems="\n\n".join(problems)) if problems else ""
+        return Confirmation(standing, feedback)
 
     def salvage(self) -> list[Finding]:
         """Judge the tests that a reviewer has tried with success, if it has ended without an answer."""
         paths = [path for path, outcome in self._last_tries.items() if outcome.status == "reproduced"]
-        return self.confirm([Remark(_UNEXPLAINED, test=path) for path in paths]).findings
+        confirmation = self.confirm([Remark(_UNEXPLAINED, test=path) for path in paths])
+        return [finding for finding in confirmation.findings if finding.kind != "review_opinion"]
 
     def _serve(self, ended: threading.Event) -> None:
         channel = self._channel

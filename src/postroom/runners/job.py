@@ -114,6 +114,8 @@ class Start:
     is_review: bool = False
     has_unpublished_work: bool = False
     """Whether an earlier run or a predecessor has added something to the branch that the forge lacks."""
+    has_earlier_changes: bool = False
+    """Whether an earlier run of this todo has added to the branch."""
     publishes: bool = False
     counterpart: str = ""
     target: str = ""
@@ -126,6 +128,22 @@ class Start:
     """The subject's abandoned runs, and its unfinished attempts that a later run has made up for."""
     expired_runs: list[str] = field(default_factory=list)
     """Its runs that were given up without a report. Their supervisors may still be alive."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Review:
+    """How far the runner's `reviewer` has read a subject's work, and what has come of its remarks."""
+
+    commit: str = ""
+    """The last one that it has reviewed to the end."""
+    findings: list[Finding] = field(default_factory=list)
+    tested_tree: str = ""
+    """The tree on which the tests of the findings have last run."""
+
+    @classmethod
+    def of(cls, values: dict[str, Any]) -> "Review":
+        findings = [Finding(**finding) for finding in values.get("findings", ())]
+        return cls(**values | {"findings": findings})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -152,6 +170,14 @@ class Task:
     """The paths that the subject's earlier work has named. They hold until the agent names others."""
     review_tests: list[dict[str, Any]] = field(default_factory=list)
     """The fields of each finding of the subject's reviews whose test was last seen to fail."""
+    review_opinions: list[dict[str, Any]] = field(default_factory=list)
+    """The fields of those remarks of a pull request's last review whose tests showed nothing."""
+    review: dict[str, Any] = field(default_factory=dict)
+    """The fields of the subject's last `Review`."""
+    owes_answers: bool = False
+    """Whether the run of that review has ended before its work was done."""
+    pull_description: str = ""
+    """That of the open pull request which the run updates."""
 
     @property
     def open_findings(self) -> list[Finding]:
@@ -280,6 +306,7 @@ class Observations:
     warnings: list[str] = field(default_factory=list)
     refusals: list[str] = field(default_factory=list)
     evidence: list[Finding] = field(default_factory=list)
+    review: Review | None = None
     input_tokens: int = 0
     cached_tokens: int = 0
     output_tokens: int = 0

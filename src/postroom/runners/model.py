@@ -12,7 +12,7 @@ from pydantic import Field
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
 from postroom.runners.configuration.gaps import Gap
-from postroom.runners.job import section_key
+from postroom.runners.job import Review, section_key
 from postroom.verify.evidence.model import Finding, fails_check
 
 Phase = Literal["prepare", "setup", "agent", "verify", "person", "check", "save", "evidence", "review"]
@@ -30,6 +30,10 @@ Count = Annotated[int, Field(ge=0, le=10**12)]
 
 def read_findings(stored: str | Sequence[Finding]) -> Sequence[Finding]:
     return [Finding(**values) for values in json.loads(stored)] if isinstance(stored, str) else stored
+
+
+def _read_review(stored: str | Review | None) -> Review | None:
+    return Review.of(json.loads(stored)) if isinstance(stored, str) else stored
 
 
 def _read_texts(stored: str | Sequence[str]) -> Sequence[str]:
@@ -110,6 +114,8 @@ class Run:
     """What it may spend of its issue's budget and the day's. No other run gets that meanwhile."""
     unreported_usd: float | None = None
     """The most that it has spent besides `cost_usd`, in turns that are running or were killed. Budgets count it."""
+    review: Annotated[Review | None, Field(exclude=True)] = None
+    """Lets a later run go on from this one's review, even if this one was interrupted."""
     title: str = ""
     """Not a column: the title of its todo."""
 
@@ -121,6 +127,7 @@ class Run:
         self.warnings = _read_texts(self.warnings)
         self.refusals = _read_texts(self.refusals)
         self.evidence = read_findings(self.evidence)
+        self.review = _read_review(self.review)
 
     @property
     def fails_check(self) -> bool:
@@ -299,6 +306,8 @@ class StartDecision:
     """Whether the subject's last pull request was merged."""
     publishes: bool = False
     """Whether the work will be pushed, and become a pull request."""
+    pull_description: str = ""
+    """That of our open pull request, without the evidence."""
     branch: str = ""
     """The subject's branch, if it has a name of its own."""
     counterpart: str = ""
@@ -338,6 +347,7 @@ class Progress(Input):
     warnings: tuple[Note, ...] = ()
     refusals: tuple[Note, ...] = ()
     evidence: tuple[Finding, ...] = ()
+    review: Review | None = None
     input_tokens: Count = 0
     cached_tokens: Count = 0
     output_tokens: Count = 0

@@ -22,7 +22,7 @@ set phase = :phase, session = coalesce(:session, session), summary = :summary, b
     check_exit_code = :check_exit_code, check_output = coalesce(:check_output, check_output), warnings = :warnings,
     rounds = :rounds, input_tokens = :input_tokens, cached_tokens = :cached_tokens, output_tokens = :output_tokens,
     cost_usd = :cost_usd, unreported_usd = coalesce(:unreported_usd, unreported_usd),
-    refusals = :refusals, evidence = :evidence
+    refusals = :refusals, evidence = :evidence, review = coalesce(:review, review)
 where id = :id;
 
 -- name: finish

@@ -16,7 +16,7 @@ from postroom.programs.action_log import ActionLog
 from postroom.review import findings, opinions, task
 from postroom.review.execution import commit_test
 from postroom.review.reproduction import Reproducer
-from postroom.review.reviewer import Reviewer, check_out_for_reviewer, reviewing_program
+from postroom.review.reviewer import Reviewer, reviewing_program
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.progress import Progress
 from postroom.standalone.configuration import Configuration
@@ -103,7 +103,7 @@ class BranchReview:
 
         log = _ReviewProgress(self._dialog.progress)
         verifier = replace(checked.verifier, shell=replace(checked.verifier.shell, log=log))
-        checkout = check_out_for_reviewer(verifier, head, base=revisions.base.commit)
+        checkout = self._reviewer.check_out(verifier, head, base=revisions.base.commit)
         with self._access.granted(checkout) as shell:
             shell = replace(shell, log=ActionLog(self._reviewer.program, show))
             return self._reviewer.review(Reproducer(checked, verifier), shell, material)

@@ -81,6 +81,12 @@ def without_replies(words: str, findings: Sequence[Finding]) -> str:
     return "\n".join(lines)
 
 
+def read(pull: PullRequest) -> str:
+    """Return what a pull request's description says above the evidence."""
+    head, _, _ = pull.body.partition(evidence.START)
+    return clip(_WROTE.sub("", head).strip())
+
+
 def write(words: str, *, title: str, ending: Ending) -> str:
     """Return a new pull request's description. `words` are the agent's, and untrusted."""
     return _sign(_as_prose(words, ending), ending, title=_digest(title))

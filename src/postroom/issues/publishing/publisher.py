@@ -100,7 +100,7 @@ class Publisher:
                 return await self._writer.announce(work, pull, pull.head_sha)
         await Ledger(self._todos.db).hold(origin.subject)  # it is decided anew
         if reason := decide.withdrawal(record, record.work_of(todo)):
-            if is_here and record.forge.pull_state == "merged" and work.run.changed:
+            if is_here and record.forge.pull_state == "merged" and any(run.changed for run in work.runs):
                 return Publication(outcome="withdrawn", reason=reason, comment=await _unpushed_notice(work, record))
             return _withdrawn(work, record, reason)
         if not is_here:
@@ -249,7 +249,7 @@ async def _post_review(work: DoneWork, record: Record) -> Publication:
     pull = record.reviewed_by(request)
     if not pull:
         return Publication(outcome="skipped", reason="reviews were turned off")
-    return await reviewing.post(work, pull)
+    return await reviewing.post(work, record, pull)
 
 
 def _unreported_evidence(work: DoneWork, record: Record) -> str:

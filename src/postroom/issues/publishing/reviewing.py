@@ -6,8 +6,10 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from postroom.core.markup import MAX_BODY, code_block, code_span, prose
+from postroom.forges.accounts import handle
 from postroom.forges.model import NewLineComment, NewReview, PullRequest
 from postroom.issues.effects import Message, NewComment, Publication
+from postroom.issues.model import Record
 from postroom.issues.publishing import evidence
 from postroom.issues.publishing.work import DoneWork
 from postroom.issues.results import clip, read_review
@@ -29,12 +31,14 @@ class _Comment(NamedTuple):
     body: str
 
 
-async def post(work: DoneWork, pull: PullRequest) -> Publication:
+async def post(work: DoneWork, record: Record, pull: PullRequest) -> Publication:
     """Post the review once. The remarks that cannot stand on their lines follow as comments."""
     commit = str(work.run.commit)
     result = read_review(work.todo)
     tested = [finding for finding in work.run.evidence if finding.test_source and not finding.is_earlier]
     remarks = [_with_test(finding) for finding in tested]
+    unconfirmed = [finding for finding in work.run.evidence if finding.kind == "review_opinion"]
+    remarks += [_without_proof(finding) for finding in unconfirmed]
     for opinion in result.opinions:
         body = f"{MARKS['note']} An opinion without a test\n\n{prose(clip(opinion.text))}"
         remarks.append(_Comment(opinion.path, opinion.line, body))
@@ -45,8 +49,10 @@ async def post(work: DoneWork, pull: PullRequest) -> Publication:
     summary = prose(clip(result.summary or work.run.summary))
     block = evidence.collect(work.runs, commit=commit, base=pull.base, pages_url=work.pages_url)
     findings = [replace(finding, test_source="") if finding in tested else finding for finding in block.findings]
+    findings = [finding for finding in findings if finding not in unconfirmed]
     report = block.model_copy(update={"findings": findings}).to_markdown()  # the comments have those tests
-    body = "\n\n".join(filter(None, [opening, summary, report]))
+    offer = await _offer_fixes(work, record, pull) if remarks else ""
+    body = "\n\n".join(filter(None, [opening, summary, report, offer]))
     review = NewReview(commit=commit, body=body, comments=tuple(comments), marker=f"review:{work.effect_id}")
     unplaced = await work.forge.post_review(pull.number, review)
 
@@ -55,6 +61,16 @@ async def post(work: DoneWork, pull: PullRequest) -> Publication:
     reply_to = work.origin.at_pull(pull.number)
     notices = [NewComment(origin=reply_to, message=Message(text=text)) for text in _paginate(heading, entries)]
     return Publication(outcome="reviewed", url=pull.url, notices=tuple(notices))
+
+
+async def _offer_fixes(work: DoneWork, record: Record, pull: PullRequest) -> str:
+    """Name the comment that hands the remarks to the agent, if the source would act on it."""
+    source = record.source
+    is_possible = source.respond_to if pull == record.forge.pull else source.push_to_pull_requests
+    if not is_possible:
+        return ""
+    comment = f"@{handle(await work.forge.account())} fix these"
+    return f"To have the agent work on these remarks, comment {code_span(comment)}."
 
 
 def _place(run: Run, remarks: Sequence[_Comment]) -> tuple[list[NewLineComment], list[_Comment]]:
@@ -83,6 +99,13 @@ def _with_test(finding: Finding) -> _Comment:
         fold("The test and its failure", code_block(finding.test_source), code_block(finding.output)),
     ]
     return _Comment("".join(finding.paths), finding.line, "\n\n".join(parts))
+
+
+def _without_proof(finding: Finding) -> _Comment:
+    body = f"{MARKS['note']} An opinion\n\n{prose(finding.remark)}"
+    if finding.reason:
+        body += f"\n\nIts test shows nothing, since {finding.reason}."
+    return _Comment("".join(finding.paths), finding.line, body)
 
 
 def _with_place(comment: _Comment | NewLineComment) -> str:

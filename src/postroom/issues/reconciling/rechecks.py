@@ -166,5 +166,8 @@ def _after_check(stored: StoredEvidence, result: RecheckResult, *, base: str) ->
     kept = [finding for finding in block.findings if finding.kind in _NOT_FROM_CHECKS]
     if stored.head != block.commit:  # a person has pushed, so the review and the pictures are out of date
         paths = [path for finding in kept if finding.kind in PAGES for path in finding.paths]
+        was_reviewed = any(finding.kind in REVIEWS for finding in kept)
         kept = [Finding("pages_pending", paths, len(paths), base=base, commit=stored.tip)] if paths else []
+        if was_reviewed:
+            kept.append(Finding("review_outdated", reason="a person has pushed them"))
     return block.model_copy(update={"commit": stored.head, "findings": with_review(result.findings, kept)})

@@ -15,6 +15,7 @@ from postroom.issues.effects import describe
 from postroom.issues.ledger.store import Ledger
 from postroom.issues.model import FEEDBACK, ISSUE, REPAIR, PushMode, Record, Work
 from postroom.issues.origin import Origin, facts_of, open_forge, open_tracker, origin_of
+from postroom.issues.publishing import description
 from postroom.issues.start.admission import Admission
 from postroom.issues.start.commits import base_to_merge, obtain, with_requested_commit, with_target
 from postroom.issues.start.sides import Side, is_for_agent
@@ -117,6 +118,7 @@ class Starter:
             published=await state.published_commits(db, source.name, origin.subject),
             is_merged=view.pull_state == "merged",
             publishes=source.publish,
+            pull_description=description.read(view.pull) if view.pull and view.pull.open else "",
             branch=branch,
         )
         decision = await with_target(decision, runner, record, record.destination.base)

@@ -38,7 +38,9 @@ def build_job(
     runner = program.settings
     if _builds_on_foreign_code(earlier, inherited):
         start = replace(start, has_foreign_code=True)
-    open_findings = [] if start.is_merged else _list_open_findings(earlier, for_review=start.is_review)
+    unmerged = _since_last_push(earlier) if start.is_merged else earlier
+    open_findings = _list_open_findings(unmerged, for_review=start.is_review)
+    opinions = _list_new_opinions(unmerged)
     if start.is_review:
         name = _name(f"todo:{todo.id}")
         earlier = [run for run in earlier if run.todo_id == todo.id]
@@ -62,6 +64,7 @@ def build_job(
     news = ""
     if known_sections:
         news = write_prompt(todo, runner, start, branch=branch, images=images, known_sections=known_sections)
+    reviewed = next((run for run in reversed(unmerged) if run.review and run.work_state != "abandoned"), None)
     request, progress = list_sections(todo, start, images=images)
     task = Task(
         prompt=write_prompt(todo, runner, start, branch=branch, images=images),
@@ -75,6 +78,10 @@ def build_job(
         told=_list_reported_topics(earlier),
         screenshots=_last_screenshots(earlier),
         review_tests=[asdict(finding) for finding in open_findings],
+        review_opinions=[asdict(finding) for finding in opinions],
+        review=asdict(reviewed.review) if reviewed and reviewed.review else {},
+        owes_answers=bool(reviewed and reviewed.outcome != "done"),
+        pull_description=start.pull_description,
     )
     return Job(
         id=id,
@@ -86,7 +93,7 @@ def build_job(
         branch=branch,
         config=config,
         policy=Policy(**{field.name: getattr(runner, field.name) for field in fields(Policy)}),
-        start=_build_start(start, earlier, inherited),
+        start=_build_start(todo, start, earlier, inherited),
         task=task,
         take=take,
         slot=Slot(
@@ -108,11 +115,13 @@ def without_postponements(todo: Todo, runner: Runner, runs: Sequence[Run]) -> To
     return replace(todo, attempts=tuple(attempts))
 
 
-def _build_start(decision: StartDecision, earlier: Sequence[Run], inherited: Sequence[Inherited]) -> Start:
+def _build_start(todo: Todo, decision: StartDecision, earlier: Sequence[Run], inherited: Sequence[Inherited]) -> Start:
     decided = {field.name: getattr(decision, field.name) for field in fields(Start) if hasattr(decision, field.name)}
+    own_runs = [run for run in earlier if run.todo_id == todo.id]
     return Start(
         inherited=list(inherited),
         has_unpublished_work=bool(inherited) or _has_unpublished_work(earlier, decision.published),
+        has_earlier_changes=any(run.changed and run.work_state != "abandoned" for run in own_runs),
         superseded_runs=_find_superseded(earlier),
         expired_runs=[run.id for run in earlier if run.outcome == "expired"],
         **decided,
@@ -143,7 +152,28 @@ def _list_open_findings(earlier: Sequence[Run], *, for_review: bool) -> list[Fin
     for run in earlier:
         if run.outcome == "done" and (run.is_review or not for_review):
             by_file |= {finding.test_file: finding for finding in run.evidence}
+        elif run.review and not for_review:
+            by_file |= {finding.test_file: finding for finding in run.review.findings}
     return [finding for finding in by_file.values() if finding.test_source]
+
+
+def _list_new_opinions(earlier: Sequence[Run]) -> list[Finding]:
+    """Return the remarks whose tests showed nothing, if the last finished run has reviewed the pull request."""
+    done = [run for run in earlier if run.outcome == "done"]
+    if not (done and done[-1].is_review):
+        return []
+    return [finding for finding in done[-1].evidence if finding.kind == "review_opinion"]
+
+
+def _since_last_push(earlier: Sequence[Run]) -> list[Run]:
+    """Return the runs on work that has not been published yet."""
+    runs: list[Run] = []
+    for run in earlier:
+        if run.work_state == "pushed":
+            runs = []
+        elif not run.is_review:
+            runs.append(run)
+    return runs
 
 
 def _builds_on_foreign_code(earlier: Sequence[Run], inherited: Sequence[Inherited]) -> bool:

@@ -230,12 +230,13 @@ def _judge_turn(state: RunState, last_turn: TurnResult) -> Verdict:
     if turn.cutoff:
         return Verdict(outcome="failed", note=turn.cutoff)
     has_completed = directive.outcome == "done"  # in an earlier round
-    has_work_to_check = has_completed or (result.succeeded and last_turn.changed)
+    has_changes = last_turn.changed or job.start.has_earlier_changes
+    has_work_to_check = has_completed or (result.succeeded and has_changes)
     if result.advice and not has_work_to_check:
         return Verdict(outcome="failed", note=f"{REFUSED}\n{result.advice}", retry=False)
     if not result.succeeded:
         return Verdict(outcome="failed", note=result.note)
-    is_idle = not (has_completed or last_turn.changed or last_turn.saved.other_branches)
+    is_idle = not (has_completed or has_changes or last_turn.saved.other_branches)
     if state.ready.is_known_program and is_idle and not job.start.may_decline:
         return Verdict(outcome="failed", note=f"the agent changed nothing and did not call `complete`\n{result.note}")
     return Verdict(outcome="done", note=result.note)

@@ -18,7 +18,7 @@ from postroom.runners.supervision.journal import Journal
 from postroom.runners.supervision.person import Decision, InteractiveSession, Terminal
 from postroom.runners.supervision.personal_supply import PersonalSupply
 from postroom.runners.supervision.preparation import Preparation, PreparedRun
-from postroom.runners.supervision.reviews import PullRequestReview, WorkReview, discarding_edits
+from postroom.runners.supervision.reviews import PullRequestReview
 from postroom.runners.supervision.state_machine import RunState, awaiting_repair, next_step, obstructed, proposal_for
 from postroom.runners.supervision.step_types import (
     AgentTurn,
@@ -37,6 +37,7 @@ from postroom.runners.supervision.step_types import (
     Verified,
     Verify,
 )
+from postroom.runners.supervision.work_review import WorkReview
 from postroom.runners.workspaces.workspace import Saved, Workspace
 from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
@@ -125,6 +126,7 @@ class Steps:
                 if isinstance(result, TurnResult) and isinstance(step, Verdict):
                     step = self._blame_base(result, step)
             if step.outcome == "done":
+                self._work_review.conclude(self._run)
                 self._take_screenshots()
         return step
 
@@ -225,7 +227,7 @@ class Steps:
             self._record_proposal(directive)
         elif result.trouble or turn.unanswered:
             observations.summary = result.last_message or observations.summary  # for the program that goes on
-        elif result.advice and result.succeeded and observations.changed:
+        elif result.advice and result.succeeded and (observations.changed or self.job.start.has_earlier_changes):
             self._journal.warn([f"{result.advice[0].upper()}{result.advice[1:]}"])
         return self._turn_result(turn, saved, directive, has_proposed=has_proposed)
 
@@ -372,9 +374,10 @@ class Steps:
             run.news += report
             run.prompt += report + describe_diff(run.verifier.git, base.commit, commit)
         if self.job.start.is_review:
+            self.workspace.temporary_checkout.begin(commit)  # so that all edits are discarded
+            self._resources.callback(self.workspace.temporary_checkout.end)
             self._pull_review = PullRequestReview(self.job, run, self._journal)
             self._resources.callback(self._pull_review.session.close)
-            self._resources.enter_context(discarding_edits(self.workspace, commit))
         return Observed()
 
     def _inspect(self, description: str) -> Inspected:
@@ -384,7 +387,9 @@ class Steps:
         self._restore_saved_commit()
         inspector = Inspector(self.job, self._journal, self.workspace.source)
         remarks = inspector.inspect(findings, description, seen=self._interim.seen_findings)
-        remarks += self._work_review.inspect(self._run, description)
+        if review_remarks := self._work_review.inspect(self._run, description):
+            remarks += review_remarks
+            self._heartbeat.synchronize()  # the findings must survive a kill during the next turn
         return Inspected(tuple(remarks))
 
     def _take_screenshots(self) -> None:

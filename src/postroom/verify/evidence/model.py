@@ -83,6 +83,8 @@ class Finding:
     """What the author says about a remark. Untrusted."""
     is_earlier: bool = False
     """Whether the remark was made about an earlier version of the change."""
+    test_place: str = ""
+    """The file in whose place the reviewer's test runs, if the check does not collect `test_file`."""
 
     @classmethod
     def about(
@@ -150,8 +152,14 @@ class Finding:
 
     def describe_test(self, literal: Callable[[str], str] = str) -> str:
         """Say what Postroom has seen a reviewer's failing test do."""
-        on_base = "passes" if self.kind == "review_reproduced" else "cannot run"
-        return f"{literal(self.test_file)} {on_base} on {literal(self.base)}, and fails on this change"
+        test = literal(self.test_file)
+        if self.test_place:
+            test += f", run in the place of {literal(self.test_place)},"
+        if self.kind == "review_reproduced":
+            return f"{test} passes on {literal(self.base)}, and fails on this change"
+        if self.kind == "review_example":
+            return f"{test} fails on this change, and does not pass on {literal(self.base)} either"
+        return f"{test} has failed on an earlier version of this change"
 
     def _review_fields(self, literal: Callable[[str], str], prose: Callable[[str], str]) -> dict[str, str]:
         place = f", at {literal(self.place)}" if self.place else ""
@@ -162,7 +170,7 @@ class Finding:
             remark += f". {self.reason}"
         if self.reply:
             remark += f". The author keeps this, and says: {on_one_line(self.reply)}"
-        return {"place": place, "remark": prose(remark), "test_file": literal(self.test_file)}
+        return {"place": place, "remark": prose(remark), "test_file": literal(self.test_file), "why": self.reason}
 
     def _caption(self, template: str, fields: dict[str, str], literal: Callable[[str], str]) -> str:
         """Describe a page by the address that was seen, which may not be the one that was asked for."""
@@ -200,6 +208,8 @@ class Finding:
             return "note", "{check}: {number} {tests_pass}{skipped}, and {count} {fails} as on {base}"
         if self.kind == "old_failures" and self.reason:
             return "note", f"{WORDS[self.kind][1]}. {{reason}}"
+        if self.kind == "review_opinion" and self.reason:
+            return "note", "An opinion{place}: {remark}. Its test shows nothing, since {why}"
         if self.kind == "gone_tests" and self.number:
             return "warning", "{tests} passed on {base} with more cases than now ({number} more)"
         if self.kind == "lines_not_run" and len(self.output.splitlines()) > self.count:  # stored by release 0.6

@@ -17,7 +17,7 @@ _IN_HEADING = ("merged", "clean_checkout", "installed_environment", "uncommitted
 _IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
 _FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run", "old_tests_not_compared")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
-_ESSENTIAL = (*VERDICTS, "installed_may_be_old", "single_lines_not_run", "lines_partly_measured")
+_ESSENTIAL = (*VERDICTS, "installed_may_be_old", "single_lines_not_run", "lines_partly_measured", "review_outdated")
 
 
 class Line(NamedTuple):
