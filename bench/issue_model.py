@@ -8,7 +8,7 @@ from contextlib import ExitStack
 
 import psycopg
 
-from issues.model import checks, ways
+from issues.model import checks, reviews, ways
 from issues.model.checks import describe
 from issues.model.launcher import launching
 from issues.model.people import People
@@ -28,6 +28,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--count", type=int, default=20, help="the number of seeds")
     parser.add_argument("--forge", choices=[*STAND_INS, "gitea"], help="default: GitHub for even seeds, else GitLab")
     parser.add_argument("--ways", action="store_true", help="tasks, schedules, Slack, parts and people's pull requests")
+    parser.add_argument("--reviews", action="store_true", help="a runner with a reviewer, whose runs are interrupted")
     parser.add_argument("--postgresql", action="store_true", help="use PostgreSQL instead of SQLite")
     parser.add_argument("--release", metavar="REVISION", help="test this git revision instead of the working tree")
     parser.add_argument("--verbose", action="store_true", help="print the history of passing seeds too")
@@ -43,6 +44,11 @@ def create_database(server: str, name: str) -> str:
 def main() -> None:
     options, started = read_options(), time.monotonic()
     totals, failures, daemons_s = Counter(), defaultdict(list), 0
+    people, judge = People, checks.judge
+    if options.ways:
+        people, judge = ways.Requesters, ways.judge
+    elif options.reviews:
+        people, judge = reviews.ReviewedPeople, reviews.judge
     with launching(options.release) as launcher, ExitStack() as servers:
         gitea = options.forge == "gitea" and servers.enter_context(serve_gitea(require("gitea")))
         postgres = options.postgresql and servers.enter_context(serve_postgres())
@@ -51,9 +57,9 @@ def main() -> None:
             database = create_database(postgres, f"seed_{seed}") if postgres else None
             with ExitStack() as stack:
                 server = gitea or stack.enter_context(STAND_INS[forge].serve())
-                hosted, people = server.create_repository(), ways.Requesters if options.ways else People
+                hosted = server.create_repository()
                 outcome = play(seed, hosted=hosted, launcher=launcher, database=database, people=people)
-            verdict = (ways if options.ways else checks).judge(outcome)
+            verdict = judge(outcome)
             totals += verdict.totals
             daemons_s += outcome.cpu_s
             kinds = sorted({kind for kind, _ in verdict.faults})

@@ -6,7 +6,7 @@ from standins.forges.standin import PASSING_FAULT
 
 PASSING = re.compile(f"{PASSING_FAULT.pattern}|rate limit exceeded|(?:returned|error:|HTTP) 429")
 TEXTS = ("open", "edit", "comment", "edit comment", "review", "fail")
-OCCASIONS = ("label", "reopen", "assign", "fire", "push", "rewrite", "merge", "kill")
+OCCASIONS = ("label", "reopen", "assign", "fire", "push", "rewrite", "merge", "kill", "interrupt")
 """What may take one run without a text: a request, a catch-up, a conflict, a next part, or an interrupted attempt."""
 
 
@@ -28,7 +28,7 @@ def _find_unasked_runs(history, issue):
     for each in history.entries:
         if each.kind == "rest":
             occasions = 0
-        elif each.kind in ("merge", "kill") and each.issue != issue:  # any merge can cause a conflict
+        elif each.kind in ("merge", "kill", "interrupt") and each.issue != issue:  # any merge can cause a conflict
             occasions += 1
         elif each.issue != issue:
             continue

@@ -64,7 +64,7 @@ class Daemon:
         transport = httpx2.HTTPTransport(uds=str(data / SOCKET), verify=False)
         self._http = httpx2.Client(transport=transport, base_url="http://localhost/v1", timeout=30)
 
-    def configure(self, hosted, url):
+    def configure(self, hosted, url, adapt_runner=lambda runner: None):
         """Reach the forge, also with git, at the proxy's `url`. The daemon polls only when it is told to."""
         git(hosted.clone(self.data / "shop"), "remote", "set-url", "origin", f"{url}/{hosted.name}.git")
         (self.data / "forge-token").write_text(hosted.tokens["bot"])
@@ -84,6 +84,7 @@ class Daemon:
             signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
             for name, value in signing.items():
                 git(self.data / "shop", "config", name, value)
+        adapt_runner(runner)
         chat = {"name": "chat", "provider": "slack", "secrets": ["secret"], "rule": [{"name": "everything"}]}
         chat |= {"publish": True, "disclose": True, "trusted_authors": ["U1"], "todos_per_issue": 100}
         sources = [source] if self.launcher.is_release else [source, chat]

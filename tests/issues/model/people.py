@@ -30,6 +30,12 @@ class People:
         self._remote = hosted.folder if self.is_simulated else hosted.clone_url
         git("/", "init", "--quiet", folder)
 
+    def configure(self, runner, seed):
+        """Change the runner's settings."""
+
+    def see_text(self, text):
+        """Read what Postroom writes to the forge."""
+
     def act(self, random):
         """Do one of the things that are possible now. Return the new entry of the history."""
         weights, acts = zip(*self._possible(), strict=True)

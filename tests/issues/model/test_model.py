@@ -2,7 +2,7 @@
 
 import pytest
 
-from issues.model import team, ways
+from issues.model import reviews, team, ways
 from issues.model.checks import describe, judge
 from issues.model.launcher import launching
 from issues.model.trial import play
@@ -35,6 +35,20 @@ def test_no_change_is_lost_on_the_other_ways_in(seed, hosted, launcher):
     verdict = ways.judge(outcome)
     assert verdict.faults == [], describe(outcome, verdict)
     assert verdict.totals["finished changes"] > 0, describe(outcome, verdict)
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize(
+    ("seed", "hosted", "database_url"),
+    [(0, "github", "sqlite"), (1, "gitlab", "postgresql")],
+    indirect=["hosted", "database_url"],
+)
+@pytest.mark.journey
+def test_published_work_is_reviewed_or_says_why_not(seed, hosted, database_url, launcher):
+    outcome = play(seed, hosted=hosted, launcher=launcher, database=database_url, people=reviews.ReviewedPeople)
+    verdict = reviews.judge(outcome)
+    assert verdict.faults == [], describe(outcome, verdict)
+    assert outcome.history.find("evidence"), describe(outcome, verdict)
 
 
 @pytest.mark.matrix

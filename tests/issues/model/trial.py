@@ -5,6 +5,7 @@ import threading
 import time
 from contextlib import ExitStack, closing
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 import httpx2
@@ -56,7 +57,7 @@ def play(seed, *, hosted, launcher, database=None, people=People):
             unsettle(hosted.server, seed)
         trial = _Trial(write_script(seed), hosted, daemon, _connect(hosted, clock, stack), people)
         trial.people.is_ci_strict = seed % 3 == 0
-        daemon.configure(hosted, stack.enter_context(serve(trial.answer)))
+        daemon.configure(hosted, stack.enter_context(serve(trial.answer)), partial(trial.people.configure, seed=seed))
         stack.enter_context(closing(daemon))
         try:
             trial.run()
@@ -131,6 +132,9 @@ class _Trial:
             raise
 
     def _answer(self, request):
+        if request.path.startswith("/step/"):
+            with self._lock:
+                return Reply(200, f"{self.people.answer_step(*request.path.split('/')[2:])}\n".encode())
         moment = moment_of(request)
         place = re.sub(r".*?shop-\d+(\.git)?/?", "", request.path)
         name = "a run" if moment == "run" else f"{request.method} {place}"
@@ -166,6 +170,8 @@ class _Trial:
             self.people.see_push(found[1].decode(), note=UNACKNOWLEDGED if is_unheard else "")
         elif moment == "pull" and reply.status == 201:
             self.people.see_pulls()
+        if moment in ("pull", "write") and reply.status < 300:
+            self.people.see_text(request.body.decode(errors="replace"))
         return reply
 
     def _start_run(self, request):
