@@ -77,6 +77,9 @@ bench-done: .venv/ready ## Measure what `postroom run --check` and `--worktree` 
 bench-findings: .venv/ready ## Count and time the runs that confirm five findings of a review (1 minute)
 	@$(MEASURE) bench/finding_speed.py $(ARGS)
 
+bench-round: .venv/ready ## Count the setups and test runs of a review comment with one finding (1 minute)
+	@$(MEASURE) bench/review_round.py $(ARGS)
+
 bench-personal: .venv/ready ## Measure a bridged MCP call, and a run's start with 50 skills (2 minutes)
 	@$(MEASURE) bench/personal_speed.py $(ARGS)
 
