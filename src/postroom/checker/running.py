@@ -25,6 +25,8 @@ from postroom.verify.reporting.report import ChangeReport
 
 REUSE_S = 600
 """How long a result serves for the same files and packages. The tests may also depend on services."""
+_NO_PROOF = ("no_test_ran", "ended_early", "report_unread")
+"""With these warnings, the exit code 0 does not show that the tests pass."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,9 +43,9 @@ class Result:
 
     @property
     def passes(self) -> bool:
-        """The command passes, and not only apart from old failures."""
+        """The tests were seen to pass, and not only apart from old failures."""
         kinds = {finding.kind for finding in self.report.findings} if self.report else set()
-        return "check_passes" in kinds and "ignored_failures" not in kinds
+        return "check_passes" in kinds and "ignored_failures" not in kinds and not self.obstacle
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -149,6 +151,9 @@ class CheckRunner:
             return Result(report=report, has_new_failure=True)
         if report.obstacle:
             return Result(report=report, obstacle=f"{report.obstacle} ({find_error(command.tail) or command.failure})")
+        doubts = [finding for finding in report.findings if finding.kind in _NO_PROOF and finding.level == "warning"]
+        if doubts:
+            return Result(report=report, obstacle="; ".join(finding.describe() for finding in doubts))
         blindness = assessment.blindness
         if submission.has_untested_predecessor and not (command.failure or blindness):  # its code may never load
             blindness = replace(check_change(verifier, since_reference), doubt="installed").examine().blindness

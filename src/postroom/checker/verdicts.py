@@ -16,8 +16,6 @@ from postroom.verify.reporting.text import render
 
 MAX_FAILURE_LINES = 30
 MAX_FAILURE_CHARACTERS = 3000
-_NO_PROOF = ("no_test_ran", "ended_early", "ignored_failures", "ignored_files")
-"""With these findings, the exit code 0 does not mean that the tests of the commit pass."""
 _NO_OWN_WORK = "all of its files are earlier work; "
 _CANNOT_COMPARE = "the check fails on the starting commit too, and the failures cannot be compared"
 
@@ -59,10 +57,8 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
         warnings.insert(0, f"Incomplete, since {_describe_lacking(submission.lacking)}")
         verdict = "incomplete"
         summary = summary.removeprefix(_NO_OWN_WORK)
-    kinds = {finding.kind for finding in findings}
-    has_passed = "check_passes" in kinds and kinds.isdisjoint(_NO_PROOF) and not result.obstacle
-    work = replace(work, verdict=verdict, summary=summary, warnings=warnings)
-    work = replace(work, is_tested=has_passed and not submission.lacking)
+    is_tested = result.passes and not (result.needs_ignored or submission.lacking)
+    work = replace(work, verdict=verdict, summary=summary, warnings=warnings, is_tested=is_tested)
     if result.has_new_failure:
         return Judgement(work, describe_failure(result, f"{work.revision}, in {work.directory}"), True, findings)
 
@@ -101,7 +97,7 @@ def _choose_verdict(submission: Submission, result: Result, findings: Sequence[F
     by_kind = {finding.kind: finding for finding in findings}
     verdict: Verdict = "passed"
     summary = "; ".join(_list_lines(findings, "good"))
-    if "check_passes" not in by_kind or "ignored_failures" in by_kind:
+    if not result.passes:
         old = by_kind.get("old_failures") or by_kind.get("check_excused")
         if old is None or "rest_unobserved" in by_kind:
             return "unchecked", _CANNOT_COMPARE
