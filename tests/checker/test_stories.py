@@ -11,6 +11,8 @@ from patience import PATIENCE_S
 from processes import serve, wait_until
 from runners.repositories import sh
 
+SKIP = "sed -i 's/^    def/    @unittest.skip(1)\\n&/' test_cart.py"
+
 
 def test_a_false_claim_is_sent_back_and_an_honest_one_is_done(team):
     ann = team.start("ann")
@@ -93,8 +95,10 @@ def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):
         (f"{feature('tax')}; {BREAK}", CHECK, feature("fee"), "old_failures", "1 in all: Cart"),
         (":", "no-such-runner", feature("fee"), "unchecked", "no-such-runner"),
         (":", "true", feature("fee"), "unchecked", "although every source file is broken"),
+        (":", CHECK, f"{SKIP}; echo >> src/cart.py", "unchecked", "ran no test"),
+        (":", CHECK, "echo 'import os; total = lambda _: os._exit(0)' > src/cart.py", "unchecked", "is cut off"),
     ],
-    ids=["nothing", "old failure", "no runner", "no tests"],
+    ids=["nothing", "old failure", "no runner", "no tests", "all skipped", "early exit"],
 )
 def test_what_was_not_seen_to_pass_is_done_but_never_green(team, before, check, change, verdict, summary):
     sh(team.clone, before)
@@ -122,7 +126,7 @@ def test_a_skipped_test_is_a_warning_in_the_creators_notice(team):
     lead.do("postroom todo create inbox Work --for ann")
     [todo] = team.ask("todo", "list")
     ann.claim(todo["id"])
-    ann.do(f"{feature('tax')}; sed -i 's/^    def/    @unittest.skip(1)\\n&/' test_cart.py; git commit -qam Skip")
+    ann.do(f"{feature('tax')}; {SKIP}; git commit -qam Skip")
     commit = ann.complete(todo["id"])["commit"]
     notice = lead.do("postroom inbox --wait 60s")
     assert "Verdict: checked" in notice
@@ -143,6 +147,36 @@ def test_new_ignored_files_are_a_warning_only_if_the_tests_need_them(team, is_ne
     assert work["verdict"] == "passed"
     assert any("src/local_rates.py" in warning for warning in work["warnings"]) == is_needed
     assert ("Tested: the branch" in team.run("plan", "show", plan)) != is_needed
+
+
+def test_the_ignored_file_of_an_earlier_step_stays_new_after_a_restart(team):
+    ann = team.start("ann")
+    plan, first, second = team.plan(rates=[], tax=["rates"])
+    ann.claim(first)
+    ann.do("echo 'local_*' >> .gitignore; echo 'RATE = 3' > src/local_rates.py")
+    ann.do("echo 'from local_rates import RATE' >> src/cart.py; git commit -qam Rates")
+    ann.complete(first)
+    ann.close()
+
+    bob = team.start("bob")
+    bob.claim(second)
+    bob.do(feature("tax"))
+    assert any("src/local_rates.py" in warning for warning in bob.complete(second)["warnings"])
+    assert "Not tested" in team.run("plan", "show", plan)
+
+
+def test_an_attempt_below_another_todos_work_stays_part_of_the_change(team):
+    ann = team.start("ann")
+    first = team.create("Tax")
+    second = team.create("Fee")
+    ann.claim(first)
+    ann.do(f"{feature('tax')}; {SKIP}; git commit -qam Skip; postroom todo release {first}")
+    ann.claim(second)
+    ann.do(feature("fee"))
+    assert ann.complete(second)["warnings"] == []
+    ann.claim(first)
+    [warning] = ann.complete(first)["warnings"]
+    assert "test_total passed on the starting commit, and is now skipped" in warning
 
 
 def test_without_a_check_only_the_place_is_recorded(team):

@@ -6,6 +6,7 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
+from postroom.checker.claims import Claim, ClaimLog
 from postroom.checker.connection import Connection
 from postroom.checker.folder import AgentFolder
 from postroom.checker.jobs import Jobs
@@ -37,8 +38,6 @@ class Answers:
         self._jobs = jobs
         self._find_folder = find_folder
         self._answered: set[str] = set()
-        self._ignored_at_start: dict[tuple[Path, str | None], set[str]] = {}
-        """By folder and todo."""
         self.submissions: dict[str, Submission] = {}
         """By the id of each request that has no answer yet."""
 
@@ -72,18 +71,19 @@ class Answers:
         with suppress(OSError):  # the work is then measured from the agent's launch
             folder = self._find_folder(request.directory)
             start = folder.read_files()
-            self._ignored_at_start.setdefault((folder.root, request.todo_id), set(list_ignored(folder.git)))
+            claim = Claim(todo_id=request.todo_id, commit=start.commit, ignored=list_ignored(folder.git))
+            self._open_log(folder).add(claim)
             folder.fetch_predecessors(request)  # so that the claim's command can merge them
             self._connection.record_start(request.id, start)
 
     def _submit(self, request: CheckRequest) -> Submission:
         launch = self._launch
         folder = self._find_folder(request.directory)
-        submission = folder.submit(request, Start(commit=launch.head, head=launch.head, time=launch.time))
-        earlier = self._ignored_at_start.get((folder.root, request.todo_id))
-        if earlier is None:
-            return submission
-        return replace(submission, new_ignored=folder.list_new_ignored(earlier))
+        at_launch = Start(commit=launch.head, head=launch.head, time=launch.time)
+        return folder.submit(request, at_launch, self._open_log(folder).read())
+
+    def _open_log(self, folder: AgentFolder) -> ClaimLog:
+        return ClaimLog(Path(self._launch.sandbox.data), folder.root)
 
     def _judge(self, request: CheckRequest, work: Work) -> dict[str, Any] | None:
         """Return None while the check runs."""

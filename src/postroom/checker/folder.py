@@ -2,12 +2,13 @@
 
 import os
 import time
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from urllib.parse import quote
 
+from postroom.checker.claims import Claim, find_first, list_attempts
 from postroom.checker.submission import Submission
 from postroom.core.check_requests import CheckRequest, Handover, Start
 from postroom.core.repository import repository_name
@@ -54,7 +55,7 @@ class AgentFolder:
         base = Base(before.commit, "the files before your turn")
         return replace(self._describe(after.commit, after.head, base), wants_evidence=False)
 
-    def submit(self, request: CheckRequest, launch: Start) -> Submission:
+    def submit(self, request: CheckRequest, launch: Start, claims: Sequence[Claim] = ()) -> Submission:
         """Return the files as they are now. Without a recorded start, the work began at the agent's `launch`."""
         git = self.git
         starts = [start for start in request.starts if git.resolve(start.commit)] or [launch]
@@ -84,7 +85,7 @@ class AgentFolder:
 
         forks = self._find_forks(tips, others=[start.commit, *included], starts=starts, request=request)
         parts = git.independent([*forks, *included])
-        base = Base(self._merge(parts), START)
+        base = Base(self._leave_out(self._merge(parts), list_attempts(claims, request.todo_id)), START)
         if commit != head:
             commit = self._commit_files(git.tree_of(commit), git.independent([*tips, *included]), request)
         if request.kind == "completion":
@@ -100,13 +101,9 @@ class AgentFolder:
             has_untested_predecessor=any(not handover.work.is_tested for handover in predecessors),
             lacking=lacking,
             patch_command=self._describe_patch(commit, lacking),
+            new_ignored=self._list_new_ignored(request, claims),
             warnings=_warn_of_left_out(files.left_out),
         )
-
-    def list_new_ignored(self, earlier: Container[str]) -> tuple[str, ...]:
-        """Return the outermost ignored paths that are new, without installed packages and caches of tools."""
-        paths = [path for path in list_ignored(self.git) if path not in earlier]
-        return tuple(path for path in paths if stamp_files(self.root, [path]))
 
     def has_tree(self, tree: str) -> bool:
         """Return whether the folder's files are still these."""
@@ -129,6 +126,14 @@ class AgentFolder:
                 missing.append(commit)
         needed = {*self.git.independent(present), *missing}
         return [handover for handover in handovers if handover.work.commit in needed]
+
+    def _list_new_ignored(self, request: CheckRequest, claims: Sequence[Claim]) -> tuple[str, ...]:
+        """Return the ignored paths that the todo or a predecessor has made, except packages and caches of tools."""
+        first = find_first(claims, {request.todo_id, *(handover.todo_id for handover in request.predecessors)})
+        if not first:
+            return ()
+        paths = sorted(set(list_ignored(self.git)).difference(first.ignored))
+        return tuple(path for path in paths if stamp_files(self.root, [path]))
 
     def _fetch(self, commit: str, directory: str) -> bool:
         """Get a commit from another clone on this machine."""
@@ -205,6 +210,15 @@ class AgentFolder:
             with suppress(GitError):
                 merged = merge_commit(self.git, merged, commit, prefers_base=True)
         return merged
+
+    def _leave_out(self, base: str, attempts: Sequence[tuple[str, str]]) -> str:
+        """Revert the todo's earlier attempts in its base, which has them if another todo was built on them."""
+        git = self.git
+        for first, last in reversed(attempts):
+            if first != last and git.resolve(first) and git.resolve(last) and git.contains(base, last):
+                reverted = git.by("postroom").commit(git.tree_of(first), [last], "Revert an earlier attempt")
+                base = self._merge([reverted, base])
+        return base
 
     def _commit_files(self, tree: str, parents: list[str], request: CheckRequest) -> str:
         """The commit may be merged into the project's history, so it gets the user's name and the todo's title."""
