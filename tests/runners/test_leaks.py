@@ -13,6 +13,7 @@ from runners.repositories import make_repository, sh
 
 TOKENS = [
     TOKEN,
+    f"ghs_15368_eyJ{noise(33)}.eyJ{noise(200)}-{noise(150)}.{noise(40)}_{noise(45)}",
     *(prefix + noise(90) for prefix in ("sk-ant-api03-", "sk-ant-oat01-", "sk-proj-", "github_pat_", "pypi-AgE")),
     *(prefix + noise(24) for prefix in ("glpat-", "xoxb-1", "sk_live_")),
     "AKIA" + noise(16, string.ascii_uppercase), "AIza" + noise(35), "npm_" + noise(36), "hf_" + noise(34),
@@ -27,12 +28,14 @@ def test_a_well_known_token_is_recognized(token):
 def test_a_private_key_is_recognized_and_a_placeholder_is_not():
     assert noise(64) not in Redactor([]).text(f"+-----BEGIN RSA PRIVATE {'KEY'}-----\n+{noise(64)}\n")
     assert not list(Redactor([]).find(f"ghp_{'x' * 36} AKIAIOSFODNN7EXAMPLE task-ant-{noise(40)} sk-ant-..."))
+    assert not list(Redactor([]).find("ghs_hazard_statements.for_flammable_liquids_and_gases"))
 
 
 @pytest.mark.parametrize(
     ("script", "found"),
     [
         (f"commit .env {TOKEN}; git rm -q .env; git commit -qm undo", ["a GitHub token in .env"]),
+        (f"commit ci.log {TOKENS[1]}", ["a GitHub token in ci.log"]),
         ("git commit --allow-empty -qm 'Use s3cret-value'", ["a secret of this machine in a commit message"]),
         (f"commit {TOKEN} x; git commit --amend -qm x", ["a GitHub token in a file name"]),
         (
@@ -42,7 +45,7 @@ def test_a_private_key_is_recognized_and_a_placeholder_is_not():
         (f"git merge --no-commit --no-ff release; commit evil {TOKEN}", ["a GitHub token in evil"]),
         (f"commit old {TOKEN}; git branch -f published; git mv old new; echo x >> new; git commit -qam move", []),
     ],
-    ids=["intermediate", "message", "name", "binary", "merge", "published"],
+    ids=["intermediate", "app", "message", "name", "binary", "merge", "published"],
 )
 def test_every_new_commit_is_searched(tmp_path, script, found):
     sh(shop := make_repository(tmp_path), f"git branch published; {script}")

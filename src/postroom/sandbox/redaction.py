@@ -16,6 +16,7 @@ _TOKENS = [
     for kind, prefix, rest in (
         ("an Anthropic key", "sk-ant-", r"[\w-]{32,}"),
         ("an OpenAI key", "sk-", r"(?:(?:proj|svcacct|admin|or-v1)-[\w-]{40,}|\w{20}T3BlbkFJ\w{20})"),
+        ("a GitHub token", "ghs_", r"(?:\d+_|eyJ)[\w.-]{30,}[\w-]"),  # an app's id and a JWT, which has dots
         ("a GitHub token", "gh", r"[pousr]_[A-Za-z0-9]{36,}"),
         ("a GitHub token", "github_pat_", r"\w{60,}"),
         ("a GitLab token", "gl", r"(?:pat|dt|rt|ptt)-[\w-]{20,}"),
