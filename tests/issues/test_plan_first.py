@@ -1,5 +1,7 @@
 """With the second label, no code is published before a plan is approved, whatever the agent does."""
 
+import pytest
+
 from engines import on_sqlite
 from issues.publishing.project import FIX, settle
 from postroom.issues.effects import DAEMON
@@ -25,7 +27,7 @@ async def test_only_a_trusted_approval_of_the_present_plan_publishes_code(talk, 
     await reply(talk, "approve", by="stranger")
     await reply(talk, "Not approved yet")
     await reply(talk, "approve")
-    assert "did not name the current plan" in talk.comments()[-1]
+    assert "This is still plan 2." in talk.comments()[-1]
     assert "`approve 2`" in talk.comments()[-1]
     assert "waiting for approval of plan 2" in talk.status()
     assert len(talk.tasks()) == 2
@@ -33,6 +35,38 @@ async def test_only_a_trusted_approval_of_the_present_plan_publishes_code(talk, 
 
     await reply(talk, "approve 2")
     assert len(hosted.pulls()) == 1
+
+
+@on_sqlite
+async def test_assent_gets_a_hint_without_a_run_and_the_plan_stays(talk, hosted):
+    hosted.label(talk.issue, "postroom-plan")
+    await talk.begin(FIX)
+    await talk.rest()
+    await reply(talk, "Approved, thanks!")
+    assert "This is still plan 1. To approve it, reply with just `approve`." in talk.comments()[-1]
+    assert len(talk.tasks()) == 1
+    assert not hosted.pulls()
+
+    await reply(talk, "approve")
+    assert len(hosted.pulls()) == 1
+
+
+@on_sqlite
+@pytest.mark.parametrize(
+    "replies",
+    [["Approved, but use cents"], ["Looks good!", "But use cents"], ["But use cents", "Thanks!"]],
+    ids=" ".join,
+)
+async def test_a_request_beside_assent_gets_a_revised_plan(talk, hosted, replies):
+    hosted.label(talk.issue, "postroom-plan")
+    await talk.begin(FIX)
+    await talk.rest()
+    for text in replies:
+        await talk.next_second()
+        hosted.comment(talk.issue, text)
+    await talk.rest()
+    assert "use cents" in sorted(talk.data.glob("prompt-*"))[-1].read_text()
+    assert "waiting for approval of plan 2" in talk.status()
 
 
 async def test_a_label_that_comes_during_the_run_still_holds_the_code_back(talk, hosted):

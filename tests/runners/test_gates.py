@@ -4,7 +4,7 @@ import pytest
 
 from engines import on_sqlite
 from postroom.core.task_text import PLAN_FIRST
-from postroom.runners.gates.model import MAX_PLAN, read_approval
+from postroom.runners.gates.model import MAX_PLAN, is_only_assent, read_approval
 from postroom.runners.job import TASK_FOLLOWS
 
 
@@ -25,6 +25,34 @@ from postroom.runners.job import TASK_FOLLOWS
 )
 def test_what_a_reply_approves(reply, number):
     assert read_approval(reply) == number
+    assert is_only_assent(reply) or number is None
+
+
+@pytest.mark.parametrize(
+    "reply",
+    ["Approved, thanks!", "LGTM 👍", "+1", "@shop-bot Looks good to me, go ahead.", "> Plan\n\nI approve this plan"],
+)
+def test_assent_in_other_words_approves_nothing_and_asks_for_nothing(reply):
+    assert is_only_assent(reply)
+    assert read_approval(reply) is None
+
+
+@pytest.mark.parametrize(
+    "reply",
+    [
+        "Approved, but use cents",
+        "Thanks! Skip step 2.",
+        "Not good",
+        "ok?",
+        "👎",
+        "-1",
+        "Yes, 2",
+        "Gut, aber ohne 3",
+        "...",
+    ],
+)
+def test_any_other_reply_may_ask_for_a_change(reply):
+    assert not is_only_assent(reply)
 
 
 @on_sqlite

@@ -320,6 +320,8 @@ class StartDecision:
     """Whether the branch has commits from a fork, which must get no secrets and leave nothing for other runs."""
     accepts_broken_base: bool = False
     """Whether a person wants the work done although the base is broken."""
+    further_replies: Sequence[str] = ()
+    """The comments that have followed the todo's last question, besides its answer."""
     plan_request: PlanRequest | None = None
     """What the issue's label asks for. The gates fill in the remaining fields."""
     is_planning: bool = False

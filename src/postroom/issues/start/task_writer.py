@@ -11,7 +11,7 @@ from postroom.issues.briefing import task
 from postroom.issues.briefing.thread import VisibleThread, read_thread
 from postroom.issues.decide.plan_first import read_plan_request
 from postroom.issues.effects import DAEMON
-from postroom.issues.model import FEEDBACK, REPAIR, Record, Work
+from postroom.issues.model import FEEDBACK, REPAIR, SECOND_MS, Record, Work, milliseconds
 from postroom.issues.reconciling.conversation import RemarkHandler
 from postroom.issues.start.admission import Admission
 from postroom.issues.start.sides import Side, is_for_agent
@@ -55,6 +55,9 @@ class TaskWriter:
         if is_agents_work:
             for side, thread in zip(sides, threads, strict=True):
                 await self._include(side.poll, side.record, thread, work.todo)
+        replies = []
+        for side, thread in zip(sides, threads, strict=True):
+            replies += _list_further_replies(side.record, thread, work.todo)
         for thread in threads[1:]:
             threads[0].add(thread)
         context = task.write_context(record, work, threads[0], templates=templates, subjects=subjects)
@@ -62,6 +65,7 @@ class TaskWriter:
             task=task.write_request(record, work),
             context=[*context, *await self._list_earlier_answers(record, work.todo)],
             images=images,
+            further_replies=replies,
             plan_request=read_plan_request(record, work.todo) if is_agents_work else None,
             may_decline=work.todo.kind == FEEDBACK,
             may_answer=bool(record.at_issue.origin.item) or work.todo.kind in (FEEDBACK, REPAIR),
@@ -106,6 +110,19 @@ async def with_failed_checks(
         return decision
     text = await reading.describe_failed_checks(host, record, pull)
     return replace(decision, context=[*decision.context, Section(text)])
+
+
+def _list_further_replies(record: Record, thread: VisibleThread, todo: Todo) -> list[str]:
+    """Return the comments for the agent that have followed a todo's last question, besides its answer."""
+    if not todo.questions:
+        return []
+    replies = []
+    for entry in thread.entries:
+        request = record.requests.get(entry.key)
+        is_later = milliseconds(entry.activity.at) + SECOND_MS >= todo.questions[-1].asked_at
+        if is_later and (not request or request.disposition == "joined"):
+            replies.append(entry.activity.full_text)
+    return replies
 
 
 async def _read_images(side: Side, thread: VisibleThread) -> list[Attachment]:

@@ -11,9 +11,17 @@ from postroom.runners.model import PlanRequest
 
 MAX_PLAN = 9000
 """With the instructions, a plan must fit into a question and a comment, so that people see all that they approve."""
-_APPROVAL = re.compile(
-    r"(?:<?@[\w.\[\]-]+>?[,:]? +|/postroom +)?[`*\"]*approved?(?: +plan)?(?: +(\d{1,6}))?[`*\".!]*", re.IGNORECASE
+_ADDRESS = r"<?@[\w.\[\]-]+>?[,:]? +|/postroom +"
+_APPROVAL = re.compile(rf"(?:{_ADDRESS})?[`*\"]*approved?(?: +plan)?(?: +(\d{{1,6}}))?[`*\".!]*", re.IGNORECASE)
+_ASSENT = re.compile(
+    r"[👍🚀✅🎉🙏]|:?\+1\b:?|\b(?:"
+    r"(?:i )?approved?(?: (?:it|this))?(?: (?:the )?plan)?(?: \d+)?|lgtm|ok(?:ay)?|yes|ship it"
+    r"|(?:(?:the |this )?plan )?(?:looks |sounds )?(?:good|great|fine|perfect)(?: plan| to me)?"
+    r"|(?:please )?(?:go ahead|go for it|proceed)(?: please)?|thanks(?: a lot)?|thank you"
+    r")\b",
+    re.IGNORECASE,
 )
+"""Phrases that ask for no change. Any other word might, so it gets a revised plan."""
 
 
 @dataclass(frozen=True)
@@ -59,10 +67,10 @@ class Gate:
             return f"{lead}To allow the same budget once more, reply with just `{reply}`."
         lead = f"This is plan {self.number}."
         if self.is_repeated:
-            lead = f"That approval did not name the current plan, which is plan {self.number}."
+            lead = f"That reply did not start the work, and asked for no change. This is still plan {self.number}."
         return (
             f"{lead} To approve it, reply with just `{reply}`. Until then, no code is published. "
-            "Any other reply asks the agent for a revised plan."
+            "For a revised plan, reply with what should change."
         )
 
     @property
@@ -72,10 +80,21 @@ class Gate:
 
 def read_approval(reply: str) -> int | None:
     """Return the number that a reply approves, if it says nothing else outside quotations."""
+    match = _APPROVAL.fullmatch(_own_words(reply))
+    return int(match[1] or 1) if match else None
+
+
+def is_only_assent(reply: str) -> bool:
+    """Return whether a reply, such as "Approved, thanks!", agrees and says nothing else outside quotations."""
+    words = _own_words(reply)
+    rest, count = _ASSENT.subn("", re.sub(f"^(?:{_ADDRESS})", "", words))
+    return count > 0 and not rest.strip(' -—,.!`*"')
+
+
+def _own_words(reply: str) -> str:
     paragraphs = [paragraph.strip() for paragraph in re.split(r"\n\s*\n", reply)]
     own = [paragraph for paragraph in paragraphs if not all(line.startswith(">") for line in paragraph.splitlines())]
-    match = _APPROVAL.fullmatch(" ".join(" ".join(own).split()))
-    return int(match[1] or 1) if match else None
+    return " ".join(" ".join(own).split())
 
 
 def last_plan(gates: Sequence[Gate]) -> Gate | None:

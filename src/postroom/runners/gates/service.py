@@ -6,7 +6,7 @@ from postroom.core.db import Database, Transaction
 from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
 from postroom.runners.configuration.budget import MIN_BUDGET_USD
-from postroom.runners.gates.model import MAX_PLAN, Gate, last_plan, needs_plan, read_approval
+from postroom.runners.gates.model import MAX_PLAN, Gate, is_only_assent, last_plan, needs_plan
 from postroom.runners.model import Run, Section, StartDecision
 
 _FOR_PLAN = f"""\
@@ -38,8 +38,8 @@ class Gates:
         """Return the start of a claimed todo with its plan and budget, or the gate to ask about."""
         gates = await self.list_for(todo.thread)
         plan = None if start.is_review else last_plan(gates)
-        if plan and not plan.is_passed and read_approval(plan.answer or "") is not None:
-            return await self._add(todo, replace(plan, is_repeated=True))  # a wrong number calls for no revision
+        if plan and not plan.is_passed and all(map(is_only_assent, [plan.answer or "", *start.further_replies])):
+            return await self._add(todo, replace(plan, is_repeated=True))  # it calls for no revision
         if budget_usd:
             renewals = [gate.answered_at or 0 for gate in gates if gate.kind == "budget" and gate.is_passed]
             since = max(renewals, default=0)
