@@ -1,12 +1,15 @@
 """Closing, unlabelling and merging."""
 
 import asyncio
+import json
 
 import pytest
 
 from engines import on_sqlite
+from issues.marks import on
 from issues.publishing.project import settle
 from standins.forges.driver import git
+from standins.forges.web import Reply
 
 pytestmark = on_sqlite
 
@@ -73,6 +76,20 @@ async def test_a_branch_that_is_checked_out_is_kept(followed, hosted):
     hosted.merge(followed.ref)
     await followed.look()
     assert git(followed.folder, "show", "HEAD:cart") == hosted.read("main", "cart")
+
+
+@on("github")
+async def test_the_branch_is_kept_if_github_does_not_let_its_stack_be_retargeted(followed, hosted):
+    hosted.commit("stacked", {"more": "more\n"})
+    stacked = hosted.open_pull("stacked", base=followed.branch)
+    path = f"/pulls/{stacked.number}"
+    refusal = Reply(422, {"message": "Cannot change the base branch because the pull request is part of a stack."})
+    hosted.server.intercept = lambda request: request.method == "PATCH" and request.path.endswith(path) and refusal
+    hosted.merge(followed.ref)
+    await followed.look()
+    assert followed.branch in hosted.branches()
+    results = [json.loads(effect.result or "null") for effect in await followed.todos("_outbox")]
+    assert {"kept": [f"{followed.branch} on the forge"]} in results
 
 
 async def test_a_pull_request_that_is_stacked_on_ours_survives_the_merge(followed, hosted):

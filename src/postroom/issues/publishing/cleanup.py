@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from postroom.forges.errors import Denied, Missing
+from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge
 from postroom.issues import decide, state
 from postroom.issues.continuation import merges
@@ -103,5 +103,9 @@ async def _retarget_stacked(forge: Forge, pull: OwnPull) -> bool:
         except (Missing, Denied):  # the fork has pull requests turned off
             return True
     for stacked in await forge.pulls_based_on(pull.branch):
-        await forge.retarget(stacked.number, (await forge.pull_request(pull.number)).base)
+        base = (await forge.pull_request(pull.number)).base
+        try:
+            await forge.retarget(stacked.number, base)
+        except Rejected:  # GitHub retargets the members of its own stacks itself, and lets nobody else
+            return False
     return True
