@@ -149,6 +149,16 @@ async def test_a_repository_without_pull_requests_is_a_problem(kind, request):
         assert ["are turned off" in each for each in (await forge.access()).problems] == [True]
 
 
+async def test_a_repository_that_takes_pull_requests_only_from_collaborators_is_a_problem_for_others(github):
+    github.pull_policy = "collaborators_only"
+    location = Location(kind="github", url=github.url, repository=github.name, fork=github.fork().name)
+    async with GitHub(location, github.tokens["bot"]) as forge:
+        assert (await forge.access()).problems == ()
+        github.lets_push = lambda account: account != "bot"
+        [problem] = (await forge.access()).problems
+    assert "Only collaborators may open pull requests" in problem
+
+
 async def test_an_issue_that_was_transferred_under_its_number_is_not_read_there(github):
     ref, other = github.open_issue(), github.server.create_repository()
     other.open_issue("Another team's")

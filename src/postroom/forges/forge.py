@@ -114,7 +114,15 @@ class Forge(Tracker, CodeHost):
             problems.append(f"The token cannot write. {advice}")
         if not repository.has_pulls:
             problems.append(f"The pull requests of {repository.name} are turned off. Turn them on in its settings.")
+        elif self.is_barred_from_pulls(repository):
+            problems.append(
+                f"Only collaborators may open pull requests in {repository.name}. Give {account} write access."
+            )
         return Access(account=account, repository=repository, problems=tuple(problems), warnings=tuple(warnings))
+
+    def is_barred_from_pulls(self, repository: Repository) -> bool:
+        """Return whether the account can push to its fork, but may not open a pull request from there."""
+        return bool(self.fork) and repository.pulls_need_write_access and not repository.can_push
 
     async def ensure_label(self, name: str, *, description: str = "") -> bool:
         """Create a label unless it exists in any letter case. Return whether it was created."""

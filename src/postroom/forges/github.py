@@ -209,6 +209,19 @@ class GitHub(GitHubStyle):
         actor, at = login(raw["actor"]), raw["created_at"]
         return [Activity(key=str(raw["id"]), action=_ACTIONS[event], issue=issue, actor=actor, at=at, target=target)]
 
+    async def _create_pull(self, *, head: str, base: str, title: str, body: str, draft: bool) -> PullRequest:
+        """Only admins can read the cap on outsiders' pull requests. At that cap, GitHub answers a bare 404."""
+        try:
+            return await super()._create_pull(head=head, base=base, title=title, body=body, draft=draft)
+        except (Denied, Missing) as error:
+            if not self.fork:
+                raise
+            hint = (
+                f"{self.location.repository} may limit the open pull requests of accounts without write access. "
+                f"Close one, or ask a maintainer for an exemption. {error.hint}"
+            )
+            raise Denied(f"GitHub refuses the pull request: {error}", hint=hint.strip(), status=error.status) from None
+
     async def _fork_options(self, fork: Repository) -> dict[str, Any]:
         """By default GitHub lets maintainers push to the branch, and refuses an account that may not grant that."""
         owner = owner_of(fork.name).lower()

@@ -130,6 +130,7 @@ class GitHubStyle(Forge):
             id=raw["id"],
             has_issues=raw["has_issues"] and not raw.get("external_tracker"),  # Gitea counts a link to another tracker
             has_pulls=raw.get("has_pull_requests", True),
+            pulls_need_write_access=raw.get("pull_request_creation_policy") == "collaborators_only",
             parent=(raw.get("parent") or {}).get("full_name", ""),
         )
 

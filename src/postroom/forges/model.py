@@ -43,6 +43,8 @@ class Repository(Record):
     id: int = 0
     has_issues: bool = True
     has_pulls: bool = True
+    pulls_need_write_access: bool = False
+    """Whether only accounts that can push may open a pull request."""
     parent: Text = ""
     """For a fork, the name of the repository that it was forked from."""
 

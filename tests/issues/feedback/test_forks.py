@@ -13,6 +13,7 @@ from postroom.issues.destinations import fetching
 from postroom.runners.workspaces.workspace import Workspace
 from postroom.sources.model import Facts, Provenance
 from standins.forges.driver import git
+from standins.forges.web import Reply
 from standins.server import Cut
 
 pytestmark = on_sqlite
@@ -135,6 +136,35 @@ async def test_a_lost_response_opens_no_second_pull_request(post, hosted):
     assert await settle(post) == []
     assert len(hosted.pulls()) == 1
     assert "ready for review" in forked.status()
+
+
+@on("github")
+async def test_no_run_starts_while_only_collaborators_may_open_pull_requests(post, hosted):
+    forked = Forked(post, hosted)
+    hosted.pull_policy = "collaborators_only"
+    hosted.lets_push = lambda account: account != "bot"
+    await forked.configure(repositories=[hosted.name])
+    await forked.add()
+    await settle(post)
+    assert await forked.state.runners.list_runs() == []
+    assert "only collaborators may open pull requests" in forked.status()
+
+    hosted.pull_policy = "all"
+    await post.let_pass(600)
+    await settle(post)
+    assert len(hosted.pulls()) == 1
+
+
+@on("github")
+async def test_the_cap_on_pull_requests_is_named_and_the_work_is_kept(post, hosted):
+    forked = Forked(post, hosted)
+    refusal = Reply(404, {"message": "Not Found"})
+    hosted.server.intercept = lambda request: request.method == "POST" and request.path.endswith("/pulls") and refusal
+    await forked.configure(repositories=[hosted.name])
+    await forked.add()
+    [failure] = await settle(post)
+    assert "may limit the open pull requests" in failure
+    assert len(forked.fork.branches()) == 2
 
 
 async def test_a_check_webhook_is_ours_by_its_commit_and_not_by_a_branch_name(post, hosted):

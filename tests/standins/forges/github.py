@@ -236,7 +236,7 @@ class GitHubServer(StandIn):
         rights["push"] = repository.lets_push(call.account) and call.account != INSTALLATION
         shown = {"id": repository.id, "full_name": repository.name, "html_url": f"{self.url}/{repository.name}"}
         shown |= {"has_issues": repository.has_issues, "private": repository.private}
-        shown |= {"has_pull_requests": repository.has_pulls}
+        shown |= {"has_pull_requests": repository.has_pulls, "pull_request_creation_policy": repository.pull_policy}
         if repository.parent:
             shown |= {"fork": True, "parent": {"id": repository.parent.id, "full_name": repository.parent.name}}
         return Reply(200, shown | {"default_branch": "main", "archived": repository.archived, "permissions": rights})

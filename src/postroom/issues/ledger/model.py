@@ -29,6 +29,7 @@ class WaitCause(StrEnum):
     OPEN_PULL_REQUESTS = auto()
     BLOCKERS = auto()
     COMPETING_PULL_REQUEST = auto()
+    WRITE_ACCESS = auto()
     TURN = auto()
     BUDGET = auto()
     HOURLY_LIMIT = auto()

@@ -16,7 +16,7 @@ from postroom.sources.registry import Sources
 
 FRONT = 10
 """How many status comments of a repository name a cause that holds up all its issues."""
-_OWN_CAUSES = (WaitCause.BLOCKERS, WaitCause.COMPETING_PULL_REQUEST, WaitCause.TURN)
+_OWN_CAUSES = (WaitCause.BLOCKERS, WaitCause.COMPETING_PULL_REQUEST, WaitCause.WRITE_ACCESS, WaitCause.TURN)
 _PAUSES: dict[PauseCause, WaitCause] = {
     "budget": WaitCause.BUDGET,
     "rate_limit": WaitCause.HOURLY_LIMIT,

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from postroom.forges.code_host import CodeHost
 from postroom.forges.errors import RateLimited, Temporary
-from postroom.forges.model import Action
+from postroom.forges.forge import Forge
+from postroom.forges.model import Action, Repository
 from postroom.forges.tracker import Tracker
 from postroom.issues import decide
 from postroom.issues.ledger.model import WaitCause
@@ -76,6 +77,14 @@ class Admission:
             return ""
         reason = f"{competing[0]}, which would close this issue. To start anyway, remove the label and set it again"
         await self._wait(record.origin, todo.id, WaitCause.COMPETING_PULL_REQUEST, reason)
+        return reason
+
+    async def check_pull_request_policy(self, forge: Forge, repository: Repository, origin: Origin, todo: Todo) -> str:
+        """Check whether the repository would take a pull request from our fork."""
+        if not forge.is_barred_from_pulls(repository):
+            return ""
+        reason = f"write access to {repository.name}, where only collaborators may open pull requests"
+        await self._wait(origin, todo.id, WaitCause.WRITE_ACCESS, reason)
         return reason
 
     async def admit(self, origin: Origin) -> None:

@@ -109,6 +109,10 @@ class Starter:
         if pull := record.reviewed_by(work):
             return await self._confirm_review(runner, sides, work, pull)
         opens_pull = source.publish and record.destination.mode is PushMode.OPEN
+        if opens_pull and is_for_agent(todo):
+            reason = await self.admission.check_pull_request_policy(forge, repository, origin, todo)
+            if reason:
+                return wait_for(reason)
         templates = await asyncio.to_thread(checkout.pull_request_templates, runner.base) if opens_pull else {}
         subjects = await asyncio.to_thread(checkout.recent_subjects, runner.base) if source.publish else []
         branch = await self.admission.choose_branch(forge, record, work)
