@@ -53,8 +53,9 @@ def disconnect(settings: Settings, terminal: Terminal, *, remote: str | None) ->
 
 
 def _describe_rest(removal: Removal) -> Rows:
-    labels = ", ".join(sorted({f'"{each.trigger_label}"' for each in removal.sources if each.trigger_label}))
-    rows = [("forge", f"the label{f' {labels}' * bool(labels)}, pull requests and comments; the token is not revoked")]
+    names = ", ".join(f'"{label}"' for label in removal.labels)
+    labels = f"the labels {names}".strip()
+    rows = [("forge", f"{labels}, pull requests and comments; the token is not revoked")]
     rows *= bool(list_remotes(removal.root))
     for queue in removal.queues:
         count = "any"

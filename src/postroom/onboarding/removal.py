@@ -24,6 +24,7 @@ from postroom.sandbox.config import folders_of
 from postroom.sources import saved_tokens
 from postroom.sources.settings import Source
 from postroom.sources.settings_file import SettingsFile
+from postroom.sources.trust import plan_label_for
 from postroom.verify.ci_record import CiProofs
 
 
@@ -86,6 +87,12 @@ class Removal:
         for runner in self.runners:
             queues.update(runner.queues)
         return sorted(queues)
+
+    @property
+    def labels(self) -> list[str]:
+        """The labels that `init` has created on the forge, where they stay."""
+        triggers = {source.trigger_label for source in self.sources if source.trigger_label}
+        return sorted({*triggers, *map(plan_label_for, triggers)})
 
     @property
     def leaves_others(self) -> bool:

@@ -27,6 +27,7 @@ def test_a_shared_token_goes_with_its_last_source(github, init, daemon, tmp_path
     code, said = init(shop, "--remove", "--yes")
     assert code == 0, said
     assert "which another source uses" in said
+    assert '"postroom", "postroom-plan"' in " ".join(said.split())
     assert token.exists()
     assert not login.exists()
     others = {kind: before[kind][1:] for kind in ("source", "runner")}
