@@ -67,6 +67,20 @@ class Handler(BaseHTTPRequestHandler):
         pass
 
 
+def add_npm_package(server, root, files):
+    tarball = f"{files}/@acme/tax/-/tax-1.0.0.tgz"
+    package = build_tarball()
+    dist = {"tarball": server.url + tarball, "shasum": hashlib.sha1(package).hexdigest()}
+    metadata = MANIFEST | {"versions": {"1.0.0": MANIFEST | {"dist": dist}}, "dist-tags": {"latest": "1.0.0"}}
+    server.pages[unquote(f"{root}/@acme/tax")] = json.dumps(metadata).encode()
+    server.pages[unquote(tarball)] = package
+
+
+def add_python_package(server, root, files):
+    server.pages[unquote(f"{root}/simple/acme-tax/")] = f'<a href="{files}/{WHEEL}">{WHEEL}</a>'.encode()
+    server.pages[unquote(f"{files}/{WHEEL}")] = build_wheel()
+
+
 @contextmanager
 def serve_registry(home, name="127.0.0.1"):
     """Yield the server, and write the settings of a user who is logged in to it."""
@@ -77,16 +91,9 @@ def serve_registry(home, name="127.0.0.1"):
         server.url = f"https://{server.host}"
         server.requests = []
         server.redirect = ""
-        tarball = "/npm/@acme/tax/-/tax-1.0.0.tgz"
-        package = build_tarball()
-        dist = {"tarball": server.url + tarball, "shasum": hashlib.sha1(package).hexdigest()}
-        versions = {"1.0.0": MANIFEST | {"dist": dist}}
-        server.pages = {
-            "/npm/@acme/tax": json.dumps(MANIFEST | {"versions": versions, "dist-tags": {"latest": "1.0.0"}}).encode(),
-            tarball: package,
-            "/pypi/simple/acme-tax/": f'<a href="/pypi/packages/{WHEEL}">{WHEEL}</a>'.encode(),
-            f"/pypi/packages/{WHEEL}": build_wheel(),
-        }
+        server.pages = {}
+        add_npm_package(server, "/npm", "/npm")
+        add_python_package(server, "/pypi", "/pypi/packages")
         index = f"https://me:{SECRET}@{server.host}/pypi/simple"
         files = {
             "company.pem": authority,

@@ -24,7 +24,7 @@ CARRIED = (
     *_MACHINE, "PATH", "PG*",
     # Toolchains and package mirrors
     "*ENV_ROOT", "RUSTUP_HOME", "JAVA_HOME", "PIP_*INDEX_URL", "PIP_CERT", "UV_*INDEX", "UV_*INDEX_URL", "*_REGISTRY",
-    "npm_config_registry", "GOPROXY",
+    "npm_config_registry", "NPM_CONFIG_USERCONFIG", "npm_config_userconfig", "PNPM_CONFIG_HOME", "GOPROXY",
     # The agent programs that runners start
     "*_API_KEY", "ANTHROPIC_*", "OPENAI_*", "CLAUDE_CONFIG_DIR", "CLAUDE_CODE_OAUTH_TOKEN", "CLAUDE_CODE_USE_*",
     "CLAUDE_CODE_CLIENT_*", "CODEX_HOME", "CODEX_CA_CERTIFICATE", "OPENCODE_CONFIG*", "GEMINI_CLI_HOME", "GEMINI_MODEL",

@@ -11,6 +11,7 @@ from postroom.onboarding.remarks import TERMINAL_CAVEAT, Remark, untried
 from postroom.runners.configuration.environment import Secrets, variables_outside
 from postroom.sandbox.registries.access import RegistryAccess
 from postroom.sandbox.registries.diagnosis import PLACES
+from postroom.sandbox.registries.model import Login
 
 if TYPE_CHECKING:
     from postroom.core.settings import Runner
@@ -30,23 +31,24 @@ def offer_logins(plan: "RunnerPlan", named: Sequence[str], *, dialog: Dialog) ->
             raise Invalid("--registry-login needs the sandbox", hint="repeat the command with --sandbox")
         return
     variables = {**os.environ, **Secrets().environment(runner.environment).variables}
-    hosts = [*runner.registry_logins, *require_logins(named, variables)]
+    hosts = [*runner.registry_logins, *require_logins(named, variables, runner.registry_logins)]
     if dialog.may_ask and not named and "registry_logins" not in runner.model_fields_set:
         hosts += _ask(RegistryAccess(outside=variables, configured=runner.environment), dialog)
     if hosts:
         plan.set_runner(registry_logins=list(dict.fromkeys(hosts)))
 
 
-def require_logins(named: Sequence[str], variables: Mapping[str, str]) -> list[str]:
-    """Return the hosts of `--registry-login`; raise Invalid for one that has no login."""
+def require_logins(named: Sequence[str], variables: Mapping[str, str], agreed: Sequence[str] = ()) -> list[str]:
+    """Return the hosts of `--registry-login`; raise Invalid for one that has no login. `agreed` are earlier ones."""
     hosts = []
     for entry in named:
         try:
-            host = str(Host.parse(entry))
+            hosts.append(str(Host.parse(entry)))
         except ValueError as error:
             raise Invalid(str(error), hint="--registry-login npm.example.com") from None
-        access = RegistryAccess(outside=variables, hosts=[host])
-        if not access.granted:
+    access = RegistryAccess(outside=variables, hosts=[*agreed, *hosts])
+    for host in hosts:
+        if not _logins_for(host, access):
             known = ", ".join(sorted({str(login.host) for login in access.logins}))
             message = f"there is no login for {host}"
             hint = f"put it in {PLACES}, and export any variable that it refers to"
@@ -54,14 +56,17 @@ def require_logins(named: Sequence[str], variables: Mapping[str, str]) -> list[s
                 message += f", only for {known}"
                 hint = f"name one of those hosts, with its port. For a new login, {hint}"
             raise Invalid(message, hint=hint)
-        hosts.append(host)
     return hosts
+
+
+def _logins_for(host: str, access: RegistryAccess) -> list[Login]:
+    return [login for login in access.granted if Host.parse(host).covers(login.host)]
 
 
 def examine(runner: "Runner") -> Iterator[Remark]:
     """Say which of a runner's `registry_logins` have a login. No registry is asked."""
     for host in runner.registry_logins:
-        logins = RegistryAccess(outside=variables_outside(runner), hosts=[host]).granted
+        logins = _logins_for(host, RegistryAccess(outside=variables_outside(runner), hosts=runner.registry_logins))
         if logins:
             yield untried(f"the login for {host}", [name for login in logins for name in login.variables])
         else:

@@ -58,6 +58,7 @@ class Sandbox(Isolation):
         self._registries = RegistryAccess(
             outside={**os.environ, **self.variables},
             hosts=self.config.registry_logins,
+            allow_hosts=self.config.allow_hosts,
             runner=self.config.name,
             configured=self.configured,
             is_quarantined=bool(self.quarantine),

@@ -113,6 +113,8 @@ class CommandResult(NamedTuple):
     """Whether it was cut off for its memory or its processes."""
     duration_s: float = 0
     """With its services and their `prepare`."""
+    closed_registries: Sequence[str] = ()
+    """The private registries that a failed command has asked, and whose login a fork's code never gets."""
 
     @property
     def was_killed(self) -> bool:
@@ -131,6 +133,8 @@ class LoginAdvice(NamedTuple):
     text: str = ""
     withheld: Sequence[str] = ()
     """The hosts for which the user has a login, but has not agreed to its use."""
+    is_for_fork: bool = False
+    """Whether no consent would help."""
 
 
 class Execution(NamedTuple):

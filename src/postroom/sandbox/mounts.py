@@ -10,6 +10,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
+from postroom.sandbox import pnpm
 from postroom.sandbox.quarantine import without_logins
 from postroom.sandbox.version_managers import HOME_SELECTIONS, MANAGERS, UV, home_of
 
@@ -25,6 +26,8 @@ SETTINGS = (
     ".yarnrc",
     ".yarnrc.yml",
     ".config/pnpm/rc",
+    pnpm.AUTH_INI,
+    pnpm.CONFIG,
     ".bunfig.toml",
     ".cargo/config.toml",
     ".config/go/env",
@@ -48,6 +51,8 @@ _CREDENTIAL = re.compile(
     rb"(?i)^(?!.*\$\{).*(auth\w*|token|passw\w*|passphrase|secret|key|BUNDLE_\w*__\w*)\W?\s*[=:>].*"
     rb"|^(?!.*\$\{).*\b_(auth|authToken|password)\b"  # Yarn 1 writes no `=`
 )
+_SCOPE_REGISTRY = re.compile(rb"""(\xef\xbb\xbf)?[ \t"]*(@[\w.-]+:)?registry[ \t="']+https?://[^\s#;?]+\s*$""")
+"""No credential, even if the scope or the host has a name such as `@acme-auth`."""
 _PROXY = re.compile(rb"(?im)^[ \t:]*(?:http\.)?(?:https?[-_]?)?proxy\b[ \t=:\"']+([^\s\"']*).*\n?")
 _MAVEN_PROXIES = re.compile(rb"(?s)<proxies>.*?</proxies>")
 """Tools prefer these settings to the variables, and would dial a proxy that the sandbox does not reach."""
@@ -103,12 +108,17 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
 
     for name in SETTINGS:
         with suppress(OSError):
-            text = (home / name).read_bytes()
+            text = locate(name, variables).read_bytes()
             toolchains.proxy = toolchains.proxy or _find_proxy(text)
             for written, file in find_certificates(text, variables).items():
                 text = text.replace(written, bytes(file))  # `~` is another folder inside
                 wanted.add(file)
-            toolchains.settings[name] = without_proxies_and_credentials(text)
+            copy = pnpm.copy_config if name == pnpm.CONFIG else without_proxies_and_credentials
+            toolchains.settings[name] = copy(text)
+    if auth_file := find_pnpm_auth_file(variables):  # it has no place inside, and `auth.ini` overrides it
+        with suppress(OSError):
+            lines = without_proxies_and_credentials(auth_file.read_bytes())
+            toolchains.settings[pnpm.AUTH_INI] = lines + b"\n" + toolchains.settings.get(pnpm.AUTH_INI, b"")
     for name in ("PIP_CONFIG_FILE", "UV_CONFIG_FILE"):
         with suppress(OSError, KeyError):
             wanted.update(find_certificates(Path(variables[name]).read_bytes(), variables).values())
@@ -117,10 +127,26 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
     return toolchains
 
 
+def locate(name: str, variables: Mapping[str, str]) -> Path:
+    """Return the user's file for one of the `SETTINGS`. Variables may have moved it out of the home."""
+    for folder, variable in ((".config/pnpm/", "PNPM_CONFIG_HOME"), (".config/", "XDG_CONFIG_HOME")):
+        if name.startswith(folder) and os.path.isabs(variables.get(variable, "")):
+            return Path(variables[variable], name.removeprefix(folder))
+    return home_of(variables) / name
+
+
+def find_pnpm_auth_file(variables: Mapping[str, str]) -> Path | None:
+    """Return the file that pnpm's `npmrcAuthFile` names."""
+    with suppress(OSError):
+        if written := pnpm.name_auth_file(locate(pnpm.CONFIG, variables).read_bytes()):
+            return home_of(variables) / expand(written, variables).removeprefix("~/")
+    return None
+
+
 def without_proxies_and_credentials(settings: bytes) -> bytes:
     settings = _MAVEN_PROXIES.sub(b"", _PROXY.sub(b"", settings))
     lines = [without_logins(line) if _CREDENTIAL.match(line) else line for line in settings.splitlines(keepends=True)]
-    return b"".join(line for line in lines if not _CREDENTIAL.match(line))
+    return b"".join(line for line in lines if _SCOPE_REGISTRY.match(line) or not _CREDENTIAL.match(line))
 
 
 def find_certificates(settings: bytes, variables: Mapping[str, str]) -> dict[bytes, Path]:
@@ -142,7 +168,9 @@ def expand(text: str, variables: Mapping[str, str]) -> str:
 
 def _find_local_mirrors(variables: Mapping[str, str], settings: Iterable[bytes]) -> list[Host]:
     """Return the package mirrors that run on this machine."""
-    texts = [value for name, value in variables.items() if MIRRORS.fullmatch(name)]
+    texts = [
+        value for name, value in variables.items() if MIRRORS.fullmatch(name) or pnpm.AUTH_VARIABLE.fullmatch(name)
+    ]
     texts += [os.fsdecode(content) for content in settings]
     mirrors = []
     for url in re.findall(r"https?://[^\s\"'<,|]+", " ".join(texts)):

@@ -206,6 +206,7 @@ class Shell:
             refusals.append(observer.closed_ports.describe(config.name))
             if _NODE_WITHOUT_PROXY.search(observer.output):
                 refusals.append(_NODE_ADVICE)
+        advice = LoginAdvice()
         if failure and observer.diagnose_logins:
             advice = observer.diagnose_logins(plain(observer.output))
             if advice.text:
@@ -220,6 +221,7 @@ class Shell:
             refusal="\n".join(filter(None, refusals)),
             stage="prepare" if observer.is_preparing else "command",
             duration_s=time.monotonic() - started_at,
+            closed_registries=advice.withheld if advice.is_for_fork else (),
         )
         if self._logs_end(result):
             observer.end(result)

@@ -98,8 +98,11 @@ class BranchCheck:
         return replace(report, findings=[*report.findings, *reviewed])
 
     def _require_logins(self) -> None:
+        variables = {**os.environ, **self._environment.variables}
         try:
-            registries.require_logins(self.options.registry_logins, {**os.environ, **self._environment.variables})
+            registries.require_logins(
+                self.options.registry_logins, variables, self.configuration.sandbox.registry_logins
+            )
         except Invalid as error:
             raise CannotCheck(str(error), hint=error.hint) from None
 

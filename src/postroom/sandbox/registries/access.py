@@ -6,14 +6,22 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from pathlib import Path
 from urllib.parse import urlsplit
 
 from postroom.core.hosts import Host
-from postroom.sandbox import mounts, quarantine
+from postroom.sandbox import mounts, pnpm, quarantine
 from postroom.sandbox.profile import CREDENTIALS
 from postroom.sandbox.registries import trust
 from postroom.sandbox.registries.gateway import Gateway
-from postroom.sandbox.registries.logins import FILE_VARIABLES, SYSTEM_FILES, URL, find_logins, read_settings
+from postroom.sandbox.registries.logins import (
+    FILE_VARIABLES,
+    NPMRC_VARIABLES,
+    SYSTEM_FILES,
+    URL,
+    find_logins,
+    read_settings,
+)
 from postroom.sandbox.registries.model import Login
 
 PLACEHOLDER = "PostroomAddsTheLogin"
@@ -28,6 +36,7 @@ class RegistryAccess:
     """The user's variables, with their secrets."""
     hosts: Collection[str] = ()
     """The user's consent, as in `registry_logins`."""
+    allow_hosts: Collection[str] = ()
     runner: str = ""
     configured: Collection[str] = ()
     is_quarantined: bool = False
@@ -41,9 +50,19 @@ class RegistryAccess:
     def agreed(self) -> list[Host]:
         return [] if self.is_fork else [Host.parse(entry) for entry in self.hosts]
 
+    @property
+    def unreachable(self) -> list[str]:
+        """The user's registries that a fork's code cannot even ask, since only the consent would allow their hosts."""
+        if not self.is_fork:
+            return []
+        allowed = [Host.parse(entry) for entry in self.allow_hosts]
+        consent = [Host.parse(entry) for entry in self.hosts]
+        hosts = {login.host for login in self.logins if any(entry.covers(login.host) for entry in consent)}
+        return sorted(str(host) for host in hosts if not any(entry.covers(host) for entry in allowed))
+
     @cached_property
     def logins(self) -> list[Login]:
-        logins = find_logins(self.outside)
+        logins = find_logins(self.outside, [Host.parse(entry) for entry in self.hosts])
         for login in [login for login in logins if not login.is_known_registry]:  # `.netrc` has no ports
             logins += [replace(login, host=host) for host in self.agreed if host.port and host.name == login.host.name]
         return logins
@@ -78,6 +97,9 @@ class RegistryAccess:
     def variables(self) -> dict[str, str]:
         """What replaces the user's variables inside."""
         variables = {name: os.path.realpath(self.outside[name]) for name in self.moved_files}
+        for name in filter(pnpm.AUTH_VARIABLE.fullmatch, self.outside):
+            if self.is_quarantined or name not in self.configured:
+                variables[name] = pnpm.copy_variable(self.outside[name])
         for login in self._concealed:
             if login.is_in_copied_url and login.source in self.outside:
                 variables[login.source] = os.fsdecode(self.conceal(os.fsencode(self.outside[login.source])))
@@ -93,6 +115,10 @@ class RegistryAccess:
     def moved_files(self) -> list[str]:
         """The variables that name a file of which the sandbox gets only a copy."""
         sources = {login.source for login in self._concealed}
+        for name in NPMRC_VARIABLES:  # the sandbox mounts the files of pip and uv, but not this one
+            file = self.outside.get(name, "")
+            if os.path.isabs(file) and os.path.isfile(file) and not any(map(Path(file).is_relative_to, mounts.SYSTEM)):
+                sources.add(file)
         return [name for name in FILE_VARIABLES if self.outside.get(name) in sources]
 
     @cached_property

@@ -6,14 +6,15 @@ import shlex
 from collections.abc import Iterable
 
 from postroom.core.hosts import Host
+from postroom.git.limits import some_of
 from postroom.sandbox.model import LoginAdvice
 from postroom.sandbox.registries.access import RegistryAccess
 from postroom.sandbox.registries.gateway import Gateway
 
-PLACES = "~/.npmrc, ~/.netrc, or the index's URL in your own pip.conf or uv.toml"
+PLACES = "~/.npmrc, pnpm's settings, ~/.netrc, or the index's URL in your own pip.conf or uv.toml"
 _NEEDS_LOGIN = re.compile(r"\bE401\b|_FETCH_401|401 Unauthorized|^User for \S+:", re.MULTILINE)
 _MAY_NEED_LOGIN = re.compile(
-    r"(\bE|_FETCH_|HTTP error )40[134]\b|40[134] (Forbidden|Not Found|Client Error)|authorization required"
+    r"(\bE|_FETCH_|HTTP (error )?)40[134]\b|40[134] (Forbidden|Not Found|Client Error)|authorization required"
     r"|No matching distribution|not found in the package\s+registry|Couldn't find package|\A\s*\Z"
 )
 """Without consent, the proxy cannot see a status inside TLS. Contact alone says little: `npm test` seeks updates."""
@@ -30,6 +31,9 @@ def _describe_missing(host: str) -> str:
 
 def diagnose(access: RegistryAccess, gateway: Gateway, asked: set[Host], output: str) -> LoginAdvice:
     """Explain the failure of a command that has `asked` for these hosts."""
+    asked_names = {str(host) for host in asked.copy()}
+    if closed := [host for host in access.unreachable if host in asked_names or host in output]:  # loopback is not seen
+        return LoginAdvice(_describe_withheld(access, closed), closed, is_for_fork=True)
     lines = _describe_observed(gateway)
     if not (asked and (_NEEDS_LOGIN.search(output) or _MAY_NEED_LOGIN.search(output))):
         return LoginAdvice("\n".join(lines))
@@ -47,15 +51,10 @@ def diagnose(access: RegistryAccess, gateway: Gateway, asked: set[Host], output:
             withheld.append(str(host))
     if withheld:
         lines.append(_describe_withheld(access, withheld))
-    if not lines:
-        for host in sorted(gateway.uncovered):
-            lines.append(
-                f"A request to {host} got no login, since it was no package download from your registry's path."
-            )
     if not lines and without_login and _NEEDS_LOGIN.search(output):
         command = command_to_agree("" if access.is_fork else access.runner, ["HOST"])
         lines.append(f"The sandbox withholds your logins. If a registry needs one, put it in {PLACES}. Then: {command}")
-    return LoginAdvice("\n".join(lines), withheld)
+    return LoginAdvice("\n".join(lines), withheld, access.is_fork)
 
 
 def _describe_observed(gateway: Gateway) -> list[str]:
@@ -68,6 +67,9 @@ def _describe_observed(gateway: Gateway) -> list[str]:
             f"Postroom sent no login to {host}, whose certificate it cannot verify ({reason}). "
             "Name its authority as `cafile` in ~/.npmrc, as `cert` in pip.conf, or in SSL_CERT_FILE."
         )
+    if gateway.uncovered:
+        addresses = some_of(sorted(gateway.uncovered.copy()))
+        lines.add(f"Postroom adds your login only to package downloads from your registry, and not to {addresses}")
     return sorted(lines)
 
 

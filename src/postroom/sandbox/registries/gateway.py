@@ -5,6 +5,7 @@ import ssl
 import threading
 from collections.abc import Sequence
 from http.client import HTTPException, HTTPResponse
+from urllib.parse import quote
 
 from postroom.core.hosts import Host
 from postroom.sandbox.network import encode_head, header_name
@@ -14,6 +15,8 @@ from postroom.sandbox.registries.model import Login
 DOWNLOAD_TIMEOUT_S = 300
 """For each read. A registry may first have to fetch the package from its own upstream."""
 _CHUNK = 256 * 1024
+_MAX_UNCOVERED = 10_000
+_MAX_PRINTED_PATH = 300
 _REQUEST_HEADERS = {
     "accept",
     "accept-encoding",
@@ -59,8 +62,8 @@ class Gateway:
         self.rejected: set[Login] = set()
         self.unverified: dict[Host, str] = {}
         """The registries whose certificate is not trusted, each with the reason."""
-        self.uncovered: set[Host] = set()
-        """The registries that were asked for something other than a download."""
+        self.uncovered: set[str] = set()
+        """The addresses on a registry's host that were asked for, and are no download."""
         if logins:
             from postroom.sandbox.registries.authority import issue  # slow to load
 
@@ -84,11 +87,13 @@ class Gateway:
             raise
 
     def login_for(self, host: Host, method: str, target: str, *, is_secure: bool) -> Login | None:
-        for login in self._logins:
-            if login.host == host and login.covers(method, target, is_secure=is_secure):
-                return login
-        if self.serves(host) and method != "POST":  # npm posts an audit with each install, and ignores its failure
-            self.uncovered.add(host)
+        logins = [login for login in self._logins if login.host == host]
+        covering = [login for login in logins if login.covers(method, target, is_secure=is_secure)]
+        if covering:
+            return max(covering, key=lambda login: login.closeness(target))
+        is_audit = method == "POST"  # npm posts one with each install, and ignores its failure
+        if logins and not is_audit and len(self.uncovered) < _MAX_UNCOVERED:
+            self.uncovered.add(f"{host}{_printable(target)}")
         return None
 
     def download(
@@ -133,6 +138,15 @@ def _copy_response(response: HTTPResponse, client: socket.socket, *, keeps_open:
     if is_chunked:
         client.sendall(b"0\r\n\r\n")
     return keeps_open and not response.length
+
+
+def _printable(target: str) -> str:
+    """Return a request's path for a message. Its query may have a secret."""
+    path, has_query, _ = target.partition("?")
+    path = quote(path, safe="/%@+:!", errors="replace")
+    if len(path) > _MAX_PRINTED_PATH:
+        return f"{path[:_MAX_PRINTED_PATH]}…"
+    return f"{path}?…" if has_query else path
 
 
 def _only(headers: Sequence[str], names: set[str]) -> list[str]:

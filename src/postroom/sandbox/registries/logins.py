@@ -1,4 +1,4 @@
-"""Read the logins in the user's settings for npm, pip and uv.
+"""Read the logins in the user's settings for npm, pnpm, pip and uv.
 
 A repository's files are never read: a stranger's branch could send any variable to a host of its choice.
 """
@@ -8,38 +8,66 @@ import netrc
 import os
 import re
 import tomllib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from postroom.core.hosts import Host
-from postroom.sandbox.mounts import MIRRORS, REFERENCE, expand, without_proxies_and_credentials
+from postroom.sandbox import pnpm
+from postroom.sandbox.mounts import (
+    MIRRORS,
+    REFERENCE,
+    expand,
+    find_pnpm_auth_file,
+    locate,
+    without_proxies_and_credentials,
+)
 from postroom.sandbox.registries.model import Login
 from postroom.sandbox.version_managers import home_of
 
-FILE_VARIABLES = ("NPM_CONFIG_USERCONFIG", "npm_config_userconfig", "PIP_CONFIG_FILE", "UV_CONFIG_FILE")
+NPMRC_VARIABLES = ("NPM_CONFIG_USERCONFIG", "npm_config_userconfig")
+FILE_VARIABLES = (*NPMRC_VARIABLES, "PIP_CONFIG_FILE", "UV_CONFIG_FILE")
 SYSTEM_FILES = ("/etc/pip.conf", "/etc/uv/uv.toml")
 URL = re.compile(r"https?://[^\s\"']+")
-_HOME_FILES = (".npmrc", ".config/pnpm/rc", ".config/pip/pip.conf", ".pip/pip.conf", ".config/uv/uv.toml")
-_NPM_SETTING = re.compile(r"""^[ \t"]*(//\S+?)/?:(_authToken|_auth|username|_password)"?[ \t]*=(.*)""", re.MULTILINE)
+_HOME_FILES = (
+    ".npmrc",
+    pnpm.AUTH_INI,
+    pnpm.CONFIG,
+    ".config/pnpm/rc",
+    ".config/pip/pip.conf",
+    ".pip/pip.conf",
+    ".config/uv/uv.toml",
+)
+_NPM_SETTING = re.compile(
+    r"""^[ \t"]*(//\S+?)/?:(?:(@[\w.-]+):)?(_authToken|_auth|username|_password)"?[ \t]*=(.*)""", re.MULTILINE
+)
+_UV_PASSWORD = re.compile(r"UV_INDEX_\w+_PASSWORD")
 _UNRELATED_LINE = re.compile(r"^[ \t]*([#;]|[\w-]*(proxy|publish-url)[ \t]*[=:]).*", re.MULTILINE)
 
 
 def read_settings(variables: Mapping[str, str]) -> dict[str, str]:
     """Return the text of each variable and file that may name a registry. Earlier ones take precedence."""
     texts = {name: value for name, value in variables.items() if MIRRORS.fullmatch(name)}
+    texts |= {name: pnpm.variable_as_npmrc(variables[name]) for name in filter(pnpm.AUTH_VARIABLE.fullmatch, variables)}
     files = [variables[name] for name in FILE_VARIABLES if os.path.isabs(variables.get(name, ""))]
-    files += [str(home_of(variables) / name) for name in _HOME_FILES]
+    files += [str(locate(name, variables)) for name in _HOME_FILES]
+    if auth_file := find_pnpm_auth_file(variables):
+        files.append(str(auth_file))
     for file in filter(os.path.isfile, [*files, *SYSTEM_FILES]):
         with suppress(OSError):
             texts[file] = Path(file).read_text(encoding="utf-8-sig", errors="replace")
+            if file == str(locate(pnpm.CONFIG, variables)):
+                texts[file] = pnpm.config_as_npmrc(texts[file])
     return texts
 
 
-def find_logins(variables: Mapping[str, str]) -> list[Login]:
-    """Return all logins, those with the longest path first. One that is malformed or incomplete is left out."""
+def find_logins(variables: Mapping[str, str], agreed: Sequence[Host] = ()) -> list[Login]:
+    """Return all logins, those with the longest path first. One that is malformed or incomplete is left out.
+
+    `agreed` are the hosts that the user has named in `registry_logins`.
+    """
     texts = {source: _UNRELATED_LINE.sub("", text) for source, text in read_settings(variables).items()}
     urls = [url for text in texts.values() for url in URL.findall(text)]
     logins: list[Login] = []
@@ -49,15 +77,16 @@ def find_logins(variables: Mapping[str, str]) -> list[Login]:
         logins += _read_urls(text, source, variables)
     logins += _read_netrc(variables, urls)
     logins += [login for source, text in texts.items() for login in _read_urls(text, source, variables, bare=True)]
+    logins += _pair_with_consent(variables, agreed, logins, texts)
     usable = [login for login in logins if login.authorization.isascii() and login.authorization.isprintable()]
-    return sorted(usable, key=lambda login: -len(login.path))
+    return sorted(dict.fromkeys(usable), key=lambda login: -len(login.path))
 
 
 def _read_npmrc(text: str, source: str, variables: Mapping[str, str], urls: list[str]) -> Iterator[Login]:
-    registries: dict[str, dict[str, str]] = {}
-    for address, name, value in _NPM_SETTING.findall(text):
-        registries.setdefault(expand(address, variables), {})[name] = _ini_value(value)
-    for address, settings in registries.items():
+    registries: dict[tuple[str, str], dict[str, str]] = {}
+    for address, scope, name, value in _NPM_SETTING.findall(text):
+        registries.setdefault((expand(address, variables), scope), {})[name] = _ini_value(value)
+    for (address, scope), settings in registries.items():
         kind = next((name for name in ("_authToken", "_auth", "_password") if settings.get(name)), "")
         secret = expand(settings.get(kind, ""), variables).strip()
         if not secret or REFERENCE.search(secret):
@@ -70,7 +99,8 @@ def _read_npmrc(text: str, source: str, variables: Mapping[str, str], urls: list
                 authorization = f"Bearer {secret}" if kind == "_authToken" else f"Basic {secret}"
             named = [url for url in urls if f"{url}/".partition(":")[2].startswith(f"{address}/")]
             for url in dict.fromkeys([*named, f"https:{address}"]):
-                yield replace(_login(url, authorization, source), variables=tuple(REFERENCE.findall(settings[kind])))
+                login = _login(url, authorization, source)
+                yield replace(login, scope=scope, variables=tuple(REFERENCE.findall(settings[kind])))
 
 
 def _ini_value(written: str) -> str:
@@ -96,12 +126,33 @@ def _read_named_indexes(text: str, variables: Mapping[str, str]) -> Iterator[Log
     with suppress(ValueError, TypeError, KeyError):
         indexes = {str(index["name"]): str(index["url"]) for index in tomllib.loads(text)["index"] if "name" in index}
     for name, url in indexes.items():
-        prefix = "UV_INDEX_" + re.sub(r"\W", "_", name).upper()
-        variable = f"{prefix}_PASSWORD"
-        if password := variables.get(variable):
-            authorization = _basic(variables.get(f"{prefix}_USERNAME", ""), password)
+        variable = "UV_INDEX_" + re.sub(r"\W", "_", name).upper() + "_PASSWORD"
+        if variables.get(variable):
             with suppress(ValueError):
-                yield replace(_login(url, authorization, variable), variables=(variable,))
+                yield _uv_login(url, variable, variables)
+
+
+def _pair_with_consent(
+    variables: Mapping[str, str], agreed: Sequence[Host], logins: list[Login], texts: Mapping[str, str]
+) -> list[Login]:
+    """Return the login for an index that only a project names, if the user's consent can mean nothing else.
+
+    That needs one agreed host without a login, and one password of uv without a host.
+    """
+    used = {login.source for login in logins}
+    spare = [name for name in filter(_UV_PASSWORD.fullmatch, variables) if variables[name] and name not in used]
+    npm_addresses = [address for text in texts.values() for address, *_ in _NPM_SETTING.findall(text)]
+    known = {login.host.name for login in logins}
+    known.update(re.split("[/:]", address)[2] for address in npm_addresses)  # also if the token's variable is unset
+    hosts = {host for host in agreed if host.name not in known and not host.name.startswith("*.")}
+    paired = [_uv_login(f"https://{host}", name, variables) for host in hosts for name in spare]
+    is_unambiguous = len({(login.host, login.authorization) for login in paired}) == 1
+    return paired if is_unambiguous else []
+
+
+def _uv_login(url: str, variable: str, variables: Mapping[str, str]) -> Login:
+    user = variables.get(variable.removesuffix("PASSWORD") + "USERNAME", "")
+    return replace(_login(url, _basic(user, variables[variable]), variable), variables=(variable,))
 
 
 def _read_netrc(variables: Mapping[str, str], urls: list[str]) -> Iterator[Login]:

@@ -1,5 +1,6 @@
 """A login for a registry, and the requests that may get it."""
 
+import posixpath
 import re
 from dataclasses import dataclass, field
 from urllib.parse import unquote
@@ -7,20 +8,28 @@ from urllib.parse import unquote
 from postroom.core.hosts import Host
 
 _NAME = r"\w[\w.~-]*"
-_PLAIN_PATH = re.compile(r"(/[\w@+~!-][\w@+~!.-]*)+/?", re.ASCII)
+_PLAIN_PATH = re.compile(r"(/[\w@+~!-][\w@+~!. -]*)+/?", re.ASCII)
 """Has no `..`, query, parameter or second encoding, which a server might read as another path."""
-_DOWNLOAD = re.compile(
-    rf"""
-    (@{_NAME}/)?{_NAME}(/|/latest|/\d[\w.+-]*)?       # a package's metadata
-    | .*/npm/(.*/)?@{_NAME}/{_NAME}                   # the same, if the login is for a whole host
-    | (.*/)?\+?simple/{_NAME}/?                       # a project in a Python index
-    | .*-\d[^/]*\.(tgz|whl|tar\.gz|zip)(\.metadata)?  # a package's file
-    | download/@{_NAME}/{_NAME}/\d[^/]*/\w+           # the same, in GitHub Packages
-    """,
-    re.VERBOSE,
+_VERSION = r"(/|/latest|/\d[\w.+-]*)?"
+_FILE = r"[^/]+-\d[^/]*\.(tgz|whl|tar\.gz|zip)(\.metadata)?"
+_DOWNLOADS = (
+    # Below the registry's root, which may be the whole host. ROOT stands for that path.
+    (None, rf"ROOT{_NAME}{_VERSION}"),  # an npm package's metadata
+    (None, rf".*/@{_NAME}/{_NAME}{_VERSION}"),  # the same, with a scope
+    (None, rf"((/nexus)?/repository|(/artifactory)?/api/npm)/{_NAME}/{_NAME}{_VERSION}"),  # in Nexus or Artifactory
+    (None, rf".*/(npm/registry|packages/npm)/{_NAME}{_VERSION}"),  # in Azure or GitLab
+    (None, rf".*/\+?simple/{_NAME}/?"),  # a project in a Python index
+    (None, rf".*/{_FILE}"),  # a package's file
+    (None, rf"ROOTdownload/@{_NAME}/{_NAME}/\d[^/]*/\w+"),  # the same, in GitHub Packages
+    # Anywhere on the host, for a registry whose root has this part
+    ("/packages/npm/", rf"(/{_NAME})?/api/v4/projects/\d+/packages/npm/.*/{_FILE}"),  # GitLab links to a project
+    ("/packages/pypi/", rf"(/{_NAME})?/api/v4/(projects/\d+|groups/\d+/-)/packages/pypi/files/\w+/{_FILE}"),
+    ("/npm/", rf".*/_packaging/{_NAME}/npm/registry/.*/{_FILE}"),  # Azure links to the ids of project and feed
+    ("/pypi/", rf".*/_packaging/{_NAME}/pypi/download/.*/{_FILE}"),
 )
-_ACCOUNT = re.compile(r"/-/(npm|user|v1)/|/api/npm/(auth(/|$)|[^/]+/auth/)", re.IGNORECASE)
-"""npm's account pages, and those on which Artifactory prints the caller's login."""
+"""The paths that get a login. A lock file names a download without asking the index, so links cannot be learnt."""
+_NO_PACKAGE = re.compile(r"/-/(npm|user|v1|archive|raw|jobs)/|/api/npm/(auth(/|$)|[^/]+/auth/)", re.IGNORECASE)
+"""npm's account pages, GitLab's source code and jobs, and the pages on which Artifactory prints the caller's login."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -33,6 +42,8 @@ class Login:
     authorization: str = field(repr=False)
     source: str
     """The file or variable that has it."""
+    scope: str = ""
+    """Such as `@acme`, if it is only for the npm packages of one scope."""
     variables: tuple[str, ...] = ()
     """The variables that hold its secret."""
     allows_http: bool = False
@@ -47,7 +58,19 @@ class Login:
         if method not in ("GET", "HEAD") or not (is_secure or self.allows_http or self.host.is_loopback):
             return False
         path = unquote(target)
-        if not _PLAIN_PATH.fullmatch(path) or _ACCOUNT.search(path) or not target.startswith(self.path):
+        if _NO_PACKAGE.search(path) or (self.scope and f"/{self.scope}/" not in path):
             return False
-        below_root = unquote(target.removeprefix(self.path))
-        return not below_root.startswith("-/") and bool(_DOWNLOAD.fullmatch(below_root))
+        if target.startswith(self.path):
+            untrusted = "/" + unquote(target.removeprefix(self.path))
+            root = re.escape(unquote(self.path))
+            patterns = [pattern.replace("ROOT", root) for part, pattern in _DOWNLOADS if not part]
+        else:
+            untrusted = path
+            patterns = [pattern for part, pattern in _DOWNLOADS if part and part in self.path]
+        if untrusted.startswith("/-/") or not _PLAIN_PATH.fullmatch(untrusted):
+            return False
+        return any(re.fullmatch(pattern, path) for pattern in patterns)
+
+    def closeness(self, target: str) -> tuple[bool, int, bool]:
+        """Rank the logins that cover a request. The highest is meant for it."""
+        return target.startswith(self.path), len(posixpath.commonpath([self.path, target])), bool(self.scope)
