@@ -11,6 +11,7 @@ from issues.publishing.proxy import serve_proxy
 from requirements import require
 from review import cents
 from standins.forges.driver import git
+from standins.private_registry import serve_registry
 
 pytestmark = [on_sqlite, pytest.mark.real_run]
 
@@ -283,3 +284,33 @@ async def test_a_draft_says_that_it_was_not_reviewed(talk, hosted):
     await talk.opened(runner={"check": "false", "evidence": True, "reviewer": "true"})
     [pull] = hosted.pulls()
     assert "⚠️ The latest changes were not reviewed, since their checks fail" in pull.body
+
+
+@pytest.mark.matrix
+@pytest.mark.journey
+@pytest.mark.parametrize("step", ["setup", "check"])
+async def test_a_fork_that_lacks_the_private_index_is_not_checked_or_reviewed(theirs, hosted, tmp_path, step):
+    require("bwrap")
+    (theirs.data / "runs.sock").hardlink_to(theirs.post.settings.socket)
+    fork = hosted.fork(by="stranger")
+    fork.commit("feature", {"README.md": "A typo less\n"}, by="stranger")
+    ref = hosted.open_pull("feature", by="stranger", source=fork)
+    with serve_registry(tmp_path / "home") as registry:
+        runner = {
+            "sandbox": True,
+            "registry_logins": [registry.host],
+            "environment": {"NPM_CONFIG_USERCONFIG": str(tmp_path / "home/.npmrc")},
+            "arguments": ["-c", "echo A paid opinion"],
+            "check": "true",
+            step: f"curl -fsk {registry.url}/npm/@acme/tax || ! echo No answer from {registry.url}",
+        }
+        await theirs.begin(ref=ref, review_pull_requests=True, runner=runner)
+        await theirs.ask("@bot review")
+    [run] = await theirs.state.runners.list_runs()
+    assert run.rounds == 0
+    [report] = posted(theirs, "### Not checked")
+    first_line = next(line for line in report.splitlines() if line.startswith("- "))
+    assert f"needs packages from `{registry.host}`" in first_line
+    assert f"postroom verify --registry-login={registry.host}" in report
+    assert "❌" not in report
+    assert (await theirs.listed()).state != "reviewed"

@@ -15,8 +15,9 @@ from postroom.issues.publishing.work import DoneWork
 from postroom.issues.results import clip, read_review
 from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
-from postroom.verify.evidence.model import Finding
-from postroom.verify.reporting.markdown import fold
+from postroom.sandbox.registries.diagnosis import command_to_agree
+from postroom.verify.evidence.model import Finding, is_unchecked
+from postroom.verify.reporting.markdown import fold, render
 from postroom.verify.reporting.summary import MARKS
 
 MAX_LINE_COMMENTS = 50
@@ -34,6 +35,8 @@ class _Comment(NamedTuple):
 async def post(work: DoneWork, record: Record, pull: PullRequest) -> Publication:
     """Post the review once. The remarks that cannot stand on their lines follow as comments."""
     commit = str(work.run.commit)
+    if is_unchecked(work.run.evidence):
+        return _explain_unchecked(work, pull)
     result = read_review(work.todo)
     tested = [finding for finding in work.run.evidence if finding.test_source and not finding.is_earlier]
     remarks = [_with_test(finding) for finding in tested]
@@ -71,6 +74,16 @@ async def _offer_fixes(work: DoneWork, record: Record, pull: PullRequest) -> str
         return ""
     comment = f"@{handle(await work.forge.account())} fix these"
     return f"To have the agent work on these remarks, comment {code_span(comment)}."
+
+
+def _explain_unchecked(work: DoneWork, pull: PullRequest) -> Publication:
+    """Post the report of a change that could not be set up, and for which no agent was started."""
+    report = render(work.run.evidence, commit=str(work.run.commit))
+    hosts = dict.fromkeys(host for finding in work.run.evidence for host in finding.closed_registries)
+    command = code_span(f"{command_to_agree('', hosts)} {pull.number} --review")
+    text = f"{report}\n\nNo agent has reviewed it. If you trust the change, run this in your clone: {command}"
+    notice = NewComment(origin=work.origin.at_pull(pull.number), message=Message(text=text))
+    return Publication(outcome="skipped", reason="the change could not be set up", notices=(notice,))
 
 
 def _place(run: Run, remarks: Sequence[_Comment]) -> tuple[list[NewLineComment], list[_Comment]]:

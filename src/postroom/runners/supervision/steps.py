@@ -42,6 +42,7 @@ from postroom.runners.workspaces.workspace import Saved, Workspace
 from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
 from postroom.verify.base_health import find_breakage
+from postroom.verify.evidence.model import is_unchecked
 
 _WITHOUT_SERVICE = """
 In your workspace, {failure}, so this turn runs without it. The checks need it.
@@ -373,6 +374,8 @@ class Steps:
             report = briefing.describe_report(observations.evidence, commit, base)
             run.news += report
             run.prompt += report + describe_diff(run.verifier.git, base.commit, commit)
+        if self.job.start.is_review and is_unchecked(observations.evidence):
+            return Verdict(outcome="done", note="Not checked: a fork's code gets no login for a private registry.")
         if self.job.start.is_review:
             self.workspace.temporary_checkout.begin(commit)  # so that all edits are discarded
             self._resources.callback(self.workspace.temporary_checkout.end)

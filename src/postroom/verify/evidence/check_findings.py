@@ -24,6 +24,9 @@ class CheckFindings:
         """Return the verdict, followed by what else the results on the change and on the base show."""
         result = self._head.result
         on_head = self._head.tally
+        if result.command.closed_registries and not on_head and not result.has_passed:
+            registries = list(result.command.closed_registries)
+            return [self._finding("check_fails", closed_registries=registries, output=self._head.output)]
         findings = [self._verdict(), *self._about_base()]
         if result.step == "check" and (result.command.was_killed or result.command.was_cut_off):
             findings.append(self._finding("check_killed", reason=str(result.command.failure)))

@@ -7,6 +7,7 @@ from urllib.parse import unquote
 
 from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
 from postroom.verify.evidence.wording import (
+    NOT_CHECKED,
     PLURAL,
     SHOWN_CHARACTERS,
     SHOWN_PATHS,
@@ -85,6 +86,8 @@ class Finding:
     """Whether the remark was made about an earlier version of the change."""
     test_place: str = ""
     """The file in whose place the reviewer's test runs, if the check does not collect `test_file`."""
+    closed_registries: list[str] = field(default_factory=list)
+    """For `check_fails` on a fork's code: the private registries without which the check could not run."""
 
     @classmethod
     def about(
@@ -137,6 +140,7 @@ class Finding:
             "check": literal(self.check) if self.check else unnamed_check,
             "base": literal(self.base) if self.base else "the base",
             "update": literal("postroom init --update"),
+            "registries": ", ".join(map(literal, self.closed_registries)),
             "commit": self.commit[:7],
             "number": f"{self.number:,}",
             "skipped": f" ({self.skipped:,} skipped)" if self.skipped else "",
@@ -196,6 +200,8 @@ class Finding:
 
     @property
     def _words(self) -> tuple[Level, str]:
+        if self.closed_registries:
+            return "warning", NOT_CHECKED
         if self.kind == "check_fails" and self.reason:
             return "failure", "{check} did not start: {reason}"
         if self.kind == "check_fails" and self.names:
@@ -238,6 +244,12 @@ def with_review(report: Sequence[Finding], review: Sequence[Finding]) -> list[Fi
 def title_of(test: str) -> str:
     """Return a test's name without its file, class or suite."""
     return test.rpartition("::")[2].rpartition(" > ")[2]
+
+
+def is_unchecked(evidence: Sequence[Finding]) -> bool:
+    """Whether no check could run, for want of a private registry."""
+    verdicts = [finding for finding in evidence if finding.kind in VERDICTS]
+    return bool(verdicts) and all(finding.closed_registries for finding in verdicts)
 
 
 def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:

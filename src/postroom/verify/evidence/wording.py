@@ -36,6 +36,7 @@ OMISSIONS: dict[Omission, str] = {
 SHOWN_PATHS = 5
 SHOWN_CHARACTERS = 200
 SHOWN_REMARK = 600
+NOT_CHECKED = "Not checked: {check} needs packages from {registries}, and a fork's code does not get that login"
 WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),

@@ -14,7 +14,7 @@ from postroom.verify.evidence.diff_findings import about_diff
 from postroom.verify.evidence.files import FileEntry, account_test_files
 from postroom.verify.evidence.leftovers import about_leftovers
 from postroom.verify.evidence.line_findings import about_lines
-from postroom.verify.evidence.model import Finding
+from postroom.verify.evidence.model import Finding, is_unchecked
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.recipes.recipe import covers, is_checked
 from postroom.verify.reporting.report import ChangeReport, RunEntry, TestEntry
@@ -127,7 +127,7 @@ class Assessment:
         if self.has_passed:
             return self._sanitize(self._check_findings)
         findings = [*self._check_findings, *about_leftovers(self._seen, self._check_findings), *self._diff_findings]
-        if self._is_compared:
+        if self._is_compared and not is_unchecked(findings):
             findings.append(Finding("not_examined"))
         return self._sanitize(findings)
 

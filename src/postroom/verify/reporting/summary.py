@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from postroom.verify.evidence.model import VERDICTS, Finding, Level
+from postroom.verify.evidence.model import VERDICTS, Finding, Level, is_unchecked
 from postroom.verify.evidence.wording import SHOWN_REMARK
 
 Quote = Callable[[str], str]
@@ -47,6 +47,8 @@ class Summary:
         self._quote = quote
 
     def heading(self, commit: str) -> str:
+        if is_unchecked(self._findings):
+            return f"Not checked by Postroom at {commit}"
         heading = f"Checked by Postroom at {commit}"
         for finding in self._findings:
             if finding.kind == "uncommitted_work":  # the clone lacks the commit that was made of it
