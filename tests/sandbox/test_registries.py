@@ -322,7 +322,7 @@ def test_a_fork_gets_no_login_despite_consent(run, registry, tmp_path):
 def test_a_fork_is_told_of_a_registry_that_only_the_consent_allows(tmp_path, registry):
     shell = open_shell(tmp_path, registry_logins=[registry.host])
     shell = replace(shell, isolation=replace(shell.isolation, quarantine=tmp_path / "quarantine"))
-    assert shell.run(f"curl -fsS {registry.url}/npm/tax").closed_registries == [registry.host]
+    assert shell.run(f"curl -fsS {registry.url}/npm/tax").closed_registries == (registry.host,)
     assert not shell.run("echo 1 test failed; false").closed_registries
     assert registry.requests == []
 

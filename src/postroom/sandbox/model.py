@@ -113,7 +113,7 @@ class CommandResult(NamedTuple):
     """Whether it was cut off for its memory or its processes."""
     duration_s: float = 0
     """With its services and their `prepare`."""
-    closed_registries: Sequence[str] = ()
+    closed_registries: tuple[str, ...] = ()
     """The private registries that a failed command has asked, and whose login a fork's code never gets."""
 
     @property

@@ -221,7 +221,7 @@ class Shell:
             refusal="\n".join(filter(None, refusals)),
             stage="prepare" if observer.is_preparing else "command",
             duration_s=time.monotonic() - started_at,
-            closed_registries=advice.withheld if advice.is_for_fork else (),
+            closed_registries=tuple(advice.withheld) if advice.is_for_fork else (),
         )
         if self._logs_end(result):
             observer.end(result)

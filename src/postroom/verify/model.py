@@ -126,6 +126,7 @@ class CheckResult:
         coverage = Measurement(**values["coverage"]) if values.get("coverage") else None
         diagnostics = [Diagnostic(*fields) for fields in values.get("diagnostics") or ()] or None
         command = CommandResult(*values["command"])
+        command = command._replace(closed_registries=tuple(command.closed_registries))
         return cls(**values | {"command": command, "report": report, "coverage": coverage, "diagnostics": diagnostics})
 
 
