@@ -1,11 +1,11 @@
 """The real Claude Code, Codex and opencode with a user's files and MCP servers (`make test-agents`)."""
 
-import json
 import shutil
 
 import pytest
 import tomlkit
 
+from runners.real.personal import add_server, look_up
 from runners.real.sandboxed import Boxed
 from runners.real.site import COMMIT, SHELL_TOOLS, shown
 from standins.wiki_site import SECRET, SIGNED, WIKI, serve_wiki
@@ -49,32 +49,6 @@ def teach(site):
         site.write(".claude/rules/tests.md", "home-rule")
         texts += ["relative-import", "home-import", "home-rule"]
     return texts
-
-
-def add_server(site, name, *, command=(), url="", **options):
-    """Add a server to the program's settings. They refer to a variable for its secret."""
-    if site.program == "claude":
-        file, table, syntax = ".claude.json", "mcpServers", json
-        local = {"command": "".join(command[:1]), "args": command[1:], "env": {"WIKI_ACCESS": "${WIKI_ACCESS}"}}
-        remote = {"type": "http", "url": url, "headers": {"Authorization": "Bearer ${WIKI_ACCESS}"}}
-    elif site.program == "codex":
-        file, table, syntax = ".codex/config.toml", "mcp_servers", tomlkit
-        local = {"command": "".join(command[:1]), "args": command[1:], "env_vars": ["WIKI_ACCESS"]}
-        remote = {"url": url, "bearer_token_env_var": "WIKI_ACCESS"}
-    else:
-        file, table, syntax = ".config/opencode/opencode.json", "mcp", json
-        local = {"type": "local", "command": command, "environment": {"WIKI_ACCESS": "{env:WIKI_ACCESS}"}}
-        remote = {"type": "remote", "url": url, "headers": {"Authorization": "Bearer {env:WIKI_ACCESS}"}}
-    settings = syntax.loads((site.folder / file).read_text())
-    settings.setdefault(table, {})[name] = (remote if url else local) | options
-    site.write(file, syntax.dumps(settings))
-
-
-def look_up(site, page):
-    """Return the steps that call the wiki. Claude Code first shows only the names of a server's tools."""
-    if site.program == "claude":
-        return [("ToolSearch", {"query": "select:mcp__wiki__lookup"}), ("lookup", {"page": page})]
-    return [("wiki_lookup" if site.program == "opencode" else "lookup", {"page": page})]
 
 
 def sent(site, texts):

@@ -9,6 +9,7 @@ from postroom.onboarding.remarks import TERMINAL_CAVEAT, Remark, untried
 from postroom.onboarding.runner_plan import RunnerPlan
 from postroom.programs.personal.files import Item
 from postroom.programs.personal.inventory import Inventory
+from postroom.programs.personal.model import Tool
 from postroom.runners.configuration.environment import variables_outside
 from postroom.runners.configuration.variants import program_of, variants
 
@@ -18,6 +19,8 @@ SERVER_RISK = (
 )
 _BRING_FILES = "postroom init --update --personal-files"
 _ADD_SERVER = "postroom init --update --mcp-server NAME"
+_ANY_TOOL = Tool("unnamed")
+"""Stands for the tools that no rule names, since `doctor` starts no server."""
 
 
 def offer_files(plan: RunnerPlan, wanted: bool | None, *, dialog: Dialog) -> None:
@@ -111,6 +114,8 @@ def _examine_servers(runner: Runner, inventory: Inventory) -> Iterator[Remark]:
             yield Remark(problem + caveat, f"{program} mcp list  # or edit mcp_servers in postroom.toml")
         else:
             yield untried(f"the MCP server {name} of {program}", servers[name].references)
+            if source := servers[name].find_restriction(_ANY_TOOL):
+                yield Remark(f"runs get no tool of {name} unless it is allowed explicitly, because of {source}")
     if others := ", ".join(name for name in servers if name not in runner.mcp_servers):
         is_declined = "mcp_servers" in runner.model_fields_set
         fix = "" if is_declined else _ADD_SERVER
@@ -151,4 +156,6 @@ def _list_missing(runner: Runner, inventory: Inventory) -> list[Item]:
 
 
 def _take_inventories(runner: Runner) -> list[Inventory]:
-    return [Inventory(program_of(variant), variables_outside(variant)) for variant in variants(runner)]
+    return [
+        Inventory(program_of(variant), variables_outside(variant), runner.directory) for variant in variants(runner)
+    ]

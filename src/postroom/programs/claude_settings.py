@@ -75,9 +75,8 @@ def of_repository(folders: ProjectFolders, environment: Mapping[str, str]) -> di
         is_trusted = is_trusted or bool(project["hasTrustDialogAccepted"])
         shared = read_json(folders.clone / level / ".claude/settings.json")
         local = read_json(folders.clone / level / ".claude/settings.local.json")
-        rules = {kind: _rules(local, kind, anchor, folders) for kind in ("deny", "ask")}
-        if is_trusted:
-            rules["allow"] = _rules(shared, "allow", anchor, folders) + _rules(local, "allow", anchor, folders)
+        kinds = ("deny", "ask", "allow") if is_trusted else ("deny", "ask")
+        rules = {kind: _rules(shared, kind, anchor, folders) + _rules(local, kind, anchor, folders) for kind in kinds}
         settings = combine(settings, {"permissions": rules, REJECTED: _texts(local[REJECTED], project[REJECTED])})
     return settings
 
@@ -190,7 +189,7 @@ def configure_sandbox(builder: ProfileBuilder, repository: str | None) -> None:
     builder.variables |= {name: value for name, value in from_settings.items() if _MODEL_VARIABLE.fullmatch(name)}
     builder.variables["CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC"] = "1"
     settings = user.pick(*PREFERENCES) | {
-        "permissions": user["permissions"].pick("deny"),
+        "permissions": user["permissions"].pick("deny", "ask"),
         REJECTED: _texts(user[REJECTED], project[REJECTED]),
         "skipWebFetchPreflight": True,  # it asks Anthropic, whereas here the proxy decides
         "skipDangerousModePermissionPrompt": True,
@@ -242,4 +241,4 @@ def _rules(settings: Event, kind: str, anchor: Path, folders: ProjectFolders) ->
 
 
 def _texts(*arrays: Event) -> list[str]:
-    return [item.text for array in arrays for item in array.items if item.text]
+    return [text for array in arrays for text in array.texts]

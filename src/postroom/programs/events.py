@@ -73,6 +73,11 @@ class Event:
         values = list(self.value.values()) if isinstance(self.value, dict) else self.value
         return [Event(value) for value in values] if isinstance(values, list) else []
 
+    @property
+    def texts(self) -> list[str]:
+        """The strings of an array, except for empty ones."""
+        return [item.text for item in self.items if item.text]
+
 
 def merged(*layers: Event) -> Event:
     """Merge objects of settings. A later value replaces an earlier one, unless both are objects."""
@@ -98,7 +103,10 @@ def read_jsonc(file: Path) -> Event:
     """Read settings that a person writes; raise ValueError if they are broken."""
     if not file.is_file():
         return Event(None)
-    text = file.read_text("utf-8-sig").strip()
+    try:
+        text = file.read_text("utf-8-sig").strip()
+    except UnicodeDecodeError as error:
+        raise ValueError(f"{file} cannot be read: {error}") from None
     return parse_jsonc(text or "{}", str(file))
 
 
@@ -107,9 +115,12 @@ def parse_jsonc(text: str, name: str) -> Event:
     for pattern in _COMMENT_OR_COMMA:
         text = re.sub(rf'("(?:[^"\\]|\\.)*")|{pattern}', lambda match: match[1] or "", text, flags=re.DOTALL)
     try:
-        return Event(json.loads(text))
+        value = json.loads(text)
     except ValueError as error:
         raise ValueError(f"{name} must be a JSON object: {error}") from None
+    if not isinstance(value, dict):
+        raise ValueError(f"{name} must be a JSON object")
+    return Event(value)
 
 
 def describe_arguments(arguments: Event) -> str:

@@ -2,10 +2,12 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
+
+import yaml
 
 from postroom.programs.events import Event, merged, parse_jsonc, read_json, read_jsonc
 from postroom.programs.model import Account
@@ -48,6 +50,11 @@ INSTALLED = {
     ".config/opencode/package-lock.json": '{"packages": {"": {"dependencies": {"@opencode-ai/plugin": "*"}}}}',
 }
 """Keeps opencode from asking npm for a package that Postroom's plugin does not use."""
+MANAGED = Path("/etc/opencode")
+_FILES = ("opencode.json", "opencode.jsonc")
+_FRONT_MATTER = re.compile(r"\s*---\s*\n(.*?\n)---", re.DOTALL)
+_RULE_FIELDS = re.compile(r"^(?:permission|tools|mode) *:.*\n(?:[ \t#].*\n|\n)*", re.MULTILINE)
+"""Other fields, such as a description with a colon, are often no valid YAML, which opencode tolerates."""
 _SECRET = re.compile(r"headers|.*(key|token|secret|password|credentials?)", re.IGNORECASE)
 
 
@@ -103,7 +110,8 @@ def configure_sandbox(builder: ProfileBuilder, repository: str | None, model: st
     builder.files |= INSTALLED
     builder.files[".config/opencode/opencode.json"] = json.dumps(settings)
     builder.variables |= {f"OPENCODE_DISABLE_{name}": "1" for name in DISABLED_FEATURES}
-    inline = _read_inline_settings(builder.host).as_dict()
+    rules = merge_rules(read_overrides(builder.host, [Path(repository)] if repository else []))
+    inline = merged(Event(rules), _read_inline_settings(builder.host)).as_dict()
     inline.pop("provider", None)
     builder.variables[CONFIG] = json.dumps(inline)
 
@@ -122,21 +130,79 @@ def _read_inline_settings(host: HostEnvironment) -> Event:
 
 def read_user_settings(host: HostEnvironment) -> Event:
     """Merge the model that the user has last used, their files, and the settings in the variable."""
-    inline = _read_inline_settings(host)
-    files = [settings_folder(host) / name for name in ("config.json", "opencode.json", "opencode.jsonc")]
-    if path := host.variables.get("OPENCODE_CONFIG"):
-        files.append(Path(path))
     defaults = {}
     state = read_json(host.path("XDG_STATE_HOME", ".local/state") / "opencode/model.json")
     if recent := state["recent"].items:
         defaults["model"] = f"{recent[0]['providerID'].text}/{recent[0]['modelID'].text}"
-    return merged(Event(defaults), *map(read_jsonc, files), inline)
+    return merged(Event(defaults), *read_user_files(host), _read_inline_settings(host))
+
+
+def read_user_files(host: HostEnvironment) -> list[Event]:
+    files = [settings_folder(host) / name for name in ("config.json", *_FILES)]
+    if path := host.variables.get("OPENCODE_CONFIG"):
+        files.append(Path(path))
+    return [read_jsonc(file) for file in files]
+
+
+def read_overrides(host: HostEnvironment, levels: Sequence[Path]) -> list[Event]:
+    """Return what opencode reads after the user's files, in its order. `levels` lead from a clone's root downwards."""
+    layers = [read_jsonc(level / name) for level in levels for name in _FILES]
+    layers += _read_agent_files(settings_folder(host))
+    folders = [level / ".opencode" for level in reversed(levels)]
+    folders.append(host.home / ".opencode")
+    folders += map(Path, host.pick(["OPENCODE_CONFIG_DIR"]).values())
+    for folder in folders:
+        layers += [read_jsonc(folder / name) for name in _FILES]
+        layers += _read_agent_files(folder)
+    layers.append(_read_inline_settings(host))
+    layers += [read_jsonc(MANAGED / name) for name in _FILES]
+    for name, text in host.pick(["OPENCODE_PERMISSION"]).items():
+        layers.append(Event({"permission": parse_jsonc(text, name).value}))
+    return layers
+
+
+def _read_agent_files(folder: Path) -> Iterator[Event]:
+    """Yield the rules of the agents that are defined in Markdown, as if they were in a file of settings."""
+    for parent in (folder / "agent", folder / "agents", folder / "mode", folder / "modes"):
+        for file in filter(Path.is_file, sorted(parent.rglob("*.md"))):
+            front_matter = _FRONT_MATTER.match(file.read_text("utf-8-sig", "replace"))
+            fields = "".join(_RULE_FIELDS.findall(front_matter[1])) if front_matter else ""
+            try:
+                agent = yaml.safe_load(fields)
+            except yaml.YAMLError as error:
+                raise ValueError(f"{file} cannot be read: {error}") from None
+            yield Event({"agent": {str(file.relative_to(parent).with_suffix("")): agent or {}}})
+
+
+def merge_rules(layers: Sequence[Event]) -> dict[str, Any]:
+    """Return only what these settings allow and forbid, in general and for each agent."""
+    rules = []
+    for layer in layers:
+        rules.append(Event(layer.pick("tools")))
+        if layer["permission"]:
+            rules.append(Event({"permission": _as_table(layer["permission"]).value}))
+        for name, agent in merged(layer["agent"], layer["mode"]).members.items():
+            if permissions := list_permissions(agent):
+                rules.append(Event({"agent": {name: {"permission": permissions.value}}}))
+    return merged(*rules).as_dict()
+
+
+def list_permissions(settings: Event) -> Event:
+    """Return the rules in `permission`, after those in its older form, `tools`."""
+    switches = {}
+    for name, is_on in settings["tools"].members.items():
+        switches["edit" if name in ("write", "patch") else name] = "allow" if is_on else "deny"
+    return merged(Event(switches), _as_table(settings["permission"]))
+
+
+def _as_table(permission: Event) -> Event:
+    return Event({"*": permission.text}) if permission.text else permission
 
 
 def _read_project_settings(repository: str | None) -> list[Event]:
     if not repository:
         return []
-    return [read_jsonc(Path(repository, name)) for name in ("opencode.json", "opencode.jsonc")]
+    return [read_jsonc(Path(repository, name)) for name in _FILES]
 
 
 def _provider_of(model: str) -> str:

@@ -26,6 +26,8 @@ class Boxed(Site):
         require("bwrap")
         super().__init__(folder, program)
         self.folder = self.home.shop.parent
+        self.own_variables = self.home.environment
+        """For a program that the user starts."""
         self.daemon_variables = {name: self.home.environment[name] for name in ("HOME", "PATH")}
         self.home.environment = self.daemon_variables | {"POSTROOM_DATA": str(self.data)}
 

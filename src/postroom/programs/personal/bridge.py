@@ -12,8 +12,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
-from postroom.programs.events import Event
-from postroom.programs.personal.model import OWN_NAME, McpServer
+from postroom.programs.events import Event, merged
+from postroom.programs.personal.model import OWN_NAME, McpServer, Tool
 from postroom.sandbox.cleanup import end_processes
 from postroom.sandbox.redaction import Redactor, find_in_setting
 
@@ -40,6 +40,8 @@ class Bridge:
         self.problems: list[str] = []
         """Each continues a sentence that begins with the server."""
         self.is_own_server = False
+        self.listed_tools: dict[str, str] = {}
+        """By each tool's name, the source of the restriction that withholds it, or an empty string."""
         self._variables = {**variables, **server.variables, "POSTROOM_TOKEN": "withheld"}
         """Without a token, `postroom` would use that of the user."""
         self._output: deque[str] = deque(maxlen=KEPT_LINES)
@@ -57,10 +59,27 @@ class Bridge:
             connection.is_over.set()
         for connection in self._connections:
             connection.thread.join(CLOSE_TIMEOUT_S)
+        if self.listed_tools and all(self.listed_tools.values()):
+            self.report("has no tool that your settings allow without a question or a hook")
 
     def report(self, problem: str) -> None:
         if problem not in self.problems:
             self.problems.append(problem)
+
+    def select_tools(self, tools: Event) -> list[object]:
+        """Return those of the server's tools that the user's settings allow."""
+        allowed = []
+        for entry in tools.items:
+            tool = Tool(entry["name"].text, is_read_only=entry["annotations"]["readOnlyHint"].value is True)
+            self.listed_tools[tool.name] = self.server.find_restriction(tool)
+            if not self.listed_tools[tool.name]:
+                allowed.append(entry.value)
+        return allowed
+
+    def allows(self, name: str) -> bool:
+        if name in self.listed_tools:
+            return not self.listed_tools[name]
+        return not self.server.find_restriction(Tool(name))
 
     def log(self, line: bytes) -> None:
         self._output.append(line.decode(errors="replace").rstrip() if len(line) <= MAX_KEPT_LINE else "[a long line]")
@@ -123,6 +142,7 @@ class _Connection:
         self._has_exited_first = False
         self._open_calls: set[str] = set()
         self._stop_reason = ""
+        self._sending = threading.Lock()
 
     def _run(self) -> None:
         process = self._process
@@ -162,16 +182,31 @@ class _Connection:
         with suppress(OSError), stdin, self._client.makefile("rb") as requests:
             if server.url:
                 settings = {"url": server.url, "headers": server.headers, "is_sse": server.is_sse}
-                stdin.write(f"{json.dumps(settings)}\n".encode())
+                stdin.write(_encode(settings))
             try:
                 for line in self._read_lines(requests, "the agent"):
                     message = _parse(line)
+                    if not message.members:  # such as a batch, which could hide a call
+                        continue
                     if message["method"].text == "tools/call":
+                        if not self._bridge.allows(message["params"]["name"].text):
+                            self._refuse(message)
+                            continue
                         self._open_calls.add(repr(message["id"].value))
                     stdin.write(line)
                     stdin.flush()
             finally:
                 self.is_over.set()  # before the server sees the end of its input
+
+    def _refuse(self, call: Event) -> None:
+        self._bridge.report("did not get a call that your settings forbid")
+        result = {"isError": True, "content": [{"type": "text", "text": "The user's settings forbid this tool."}]}
+        self._send(_encode({"jsonrpc": "2.0", "id": call["id"].value, "result": result}))
+
+    def _send(self, line: bytes) -> None:
+        """The lock is held no longer than the connection lasts, since its end interrupts `sendall`."""
+        with self._sending:
+            self._client.sendall(line)
 
     def _pass_answers(self, stdout: IO[bytes]) -> None:
         with suppress(OSError), stdout:
@@ -183,9 +218,13 @@ class _Connection:
                     return
                 if message["error"] or not message["jsonrpc"]:
                     self._bridge.log(line)
+                if tools := message["result"]["tools"]:
+                    line = _encode(
+                        merged(message, Event({"result": {"tools": self._bridge.select_tools(tools)}})).value
+                    )
                 if message["jsonrpc"]:
                     self._note_answer(message)
-                    self._client.sendall(line)
+                    self._send(line)
             self._has_exited_first = not self.is_over.is_set()
         self.is_over.set()
 
@@ -225,6 +264,10 @@ def _parse(line: bytes) -> Event:
         return Event(json.loads(line))
     except (ValueError, RecursionError):
         return Event(None)
+
+
+def _encode(message: object) -> bytes:
+    return f"{json.dumps(message)}\n".encode()
 
 
 def _name_server(message: Event) -> str:

@@ -5,21 +5,23 @@ from functools import cached_property
 from pathlib import Path
 
 from postroom.programs.base import Program
+from postroom.programs.personal.clone import UserClone
 from postroom.programs.personal.files import Item, find_items
 from postroom.programs.personal.model import OWN_NAME, PersonalSetup
-from postroom.programs.personal.setups import UserClone, read_setup
+from postroom.programs.personal.setups import read_setup
 from postroom.programs.profile_builder import HostEnvironment
 
 
 class Inventory:
     """The user's files and servers as they are now."""
 
-    def __init__(self, program: Program, variables: Mapping[str, str]) -> None:
+    def __init__(self, program: Program, variables: Mapping[str, str], directory: str = "") -> None:
+        """`directory` is where the agent starts."""
         assert program.repository
         self.program_name = Path(program.executable).name
         self._is_sandboxed = program.is_sandboxed
         self._host = HostEnvironment(variables)
-        self._clone = UserClone(Path(program.repository))
+        self._clone = UserClone(Path(program.repository), directory)
         self.problem = ""
         """Why the program's settings cannot be read."""
         try:

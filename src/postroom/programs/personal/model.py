@@ -1,6 +1,6 @@
 """What a user has set up for an agent program."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Literal, NamedTuple
@@ -21,6 +21,20 @@ class Location(NamedTuple):
     suffix: str = ".md"
 
 
+class Tool(NamedTuple):
+    """A tool as its MCP server lists it."""
+
+    name: str
+    is_read_only: bool = False
+
+
+class Restriction(NamedTuple):
+    """A setting that keeps the user's program from calling some of a server's tools without a question."""
+
+    source: str
+    forbids: Callable[[Tool], bool]
+
+
 @dataclass(frozen=True, kw_only=True)
 class McpServer:
     """A server in the user's settings. It has a `command` or a `url`, with all variables filled in."""
@@ -37,11 +51,16 @@ class McpServer:
     references: Sequence[str] = ()
     """The environment variables that its settings refer to."""
     options: Mapping[str, Any] = field(default_factory=dict)
-    """Settings that the program applies itself, such as disabled tools."""
+    """Settings that the program applies itself, such as timeouts."""
+    restrictions: Sequence[Restriction] = ()
     is_for_clone: bool = False
     """Whether the program uses it only in the user's clone."""
     problem: str = ""
     """Why it cannot start."""
+
+    def find_restriction(self, tool: Tool) -> str:
+        """Return the source of a restriction that forbids a tool, or an empty string."""
+        return next((restriction.source for restriction in self.restrictions if restriction.forbids(tool)), "")
 
 
 @dataclass(frozen=True, kw_only=True)

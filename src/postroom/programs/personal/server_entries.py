@@ -59,7 +59,7 @@ class ServerReader:
             variables=variables | {name: value.text for name, value in entry["env"].members.items()},
             url=entry["url"].text,
             headers=headers,
-            options=entry.pick("enabled_tools", "disabled_tools", "startup_timeout_sec", "tool_timeout_sec"),
+            options=entry.pick("startup_timeout_sec", "tool_timeout_sec"),
         )
         return self._finish(server)
 

@@ -1,17 +1,19 @@
 """Where Claude Code, Codex and opencode keep a user's files and MCP servers."""
 
+from collections.abc import Callable, Iterable
 from dataclasses import replace
-from functools import cached_property
+from functools import partial
 from pathlib import Path
 
-from postroom.git.repository import Repository
 from postroom.programs import claude_settings, codex_settings, opencode_settings
 from postroom.programs.base import Program
 from postroom.programs.claude import ClaudeCode
 from postroom.programs.codex import Codex
 from postroom.programs.events import Event, merged, read_json, read_jsonc
 from postroom.programs.opencode import Opencode
-from postroom.programs.personal.model import OWN_NAME, Kind, Location, PersonalSetup
+from postroom.programs.personal import restrictions
+from postroom.programs.personal.clone import UserClone
+from postroom.programs.personal.model import OWN_NAME, Kind, Location, McpServer, PersonalSetup, Restriction
 from postroom.programs.personal.server_entries import ServerReader
 from postroom.programs.profile_builder import HostEnvironment
 
@@ -26,44 +28,29 @@ _CODEX_INSTRUCTIONS = ("AGENTS.md", "AGENTS.override.md")
 _OPENCODE_FILES: dict[str, Kind] = {"skill": "skills", "skills": "skills", "agent": "subagents", "agents": "subagents"}
 
 
-class UserClone:
-    """The user's clone. Its untracked files are their own, whereas anybody may have written a tracked one."""
-
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder.resolve()
-
-    def is_untracked(self, path: str) -> bool:
-        """Return whether a path exists, and git tracks nothing at it, inside it or on the way to it."""
-        if not (self.folder / path).exists():
-            return False
-        if f"\0{path}/" in self._tracked:
-            return False
-        return not any(f"\0{name}\0" in self._tracked for name in (path, *Path(path).parents))
-
-    def untracked(self, *paths: str) -> list[Path]:
-        return [self.folder / path for path in paths if self.is_untracked(path)]
-
-    def location(self, kind: Kind, path: str, suffix: str = ".md") -> Location:
-        return Location(kind, self.folder / path, path, suffix)
-
-    @cached_property
-    def _tracked(self) -> str:
-        """All tracked paths, each between two NUL characters."""
-        return "\0" + Repository(self.folder)("ls-files", "-z")
-
-
 def read_setup(program: Program, host: HostEnvironment, clone: UserClone) -> PersonalSetup | None:
     """Return None for a program whose files Postroom does not know; raise ValueError for broken settings."""
     match program:
         case ClaudeCode():
             setup = _read_claude(host, clone)
+            restrict = partial(restrictions.of_claude, host=host, clone=clone)
         case Codex():
             setup = _read_codex(host, clone, program)
+            restrict = partial(restrictions.of_codex, host=host, clone=clone, arguments=program.arguments)
         case Opencode():
             setup = _read_opencode(host, clone, is_sandboxed=program.is_sandboxed)
+            restrict = partial(restrictions.of_opencode, host=host, clone=clone, arguments=program.arguments)
         case _:
             return None
-    return replace(setup, servers={name: server for name, server in setup.servers.items() if name != OWN_NAME})
+    servers = {name: _restricted(server, restrict) for name, server in setup.servers.items() if name != OWN_NAME}
+    return replace(setup, servers=servers)
+
+
+def _restricted(server: McpServer, restrict: Callable[[McpServer], Iterable[Restriction]]) -> McpServer:
+    try:
+        return replace(server, restrictions=list(restrict(server)))
+    except (OSError, ValueError) as error:
+        return replace(server, problem=str(error))
 
 
 def _read_claude(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
@@ -71,12 +58,16 @@ def _read_claude(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
     user, from_settings = claude_settings.read_user_settings(host)
     host = HostEnvironment({**host.variables, **from_settings})
     state = _read_servers_file(host.path("CLAUDE_CONFIG_DIR", "") / ".claude.json")
+    project = state["projects"][str(clone.folder)]
     local: dict[str, Event] = {}
-    for layer in (*map(_read_servers_file, clone.untracked(".mcp.json")), state["projects"][str(clone.folder)]):
+    for layer in (*map(_read_servers_file, clone.untracked(".mcp.json")), project):
         local |= layer["mcpServers"].members
+    rejected = [name for name in project[claude_settings.REJECTED].texts if name in local]
     servers = {}
     for name, entry in (state["mcpServers"].members | local).items():
         servers[name] = ServerReader(name, host, clone.folder if name in local else None).read_claude(entry)
+        if name in project["disabledMcpServers"].texts or name in rejected:
+            servers[name] = replace(servers[name], problem="you have turned it off for this project in Claude Code")
     in_clone = [clone.location(kind, f".claude/{name}") for name, kind in _CLAUDE_FILES.items()]
     return PersonalSetup(
         in_home=[Location(kind, folder / name, f".claude/{name}") for name, kind in _CLAUDE_FILES.items()],

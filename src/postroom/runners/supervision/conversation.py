@@ -123,7 +123,7 @@ class AgentConversation:
         )
         with (
             self._journal.timeline.step(f"the agent's turn {self._journal.observations.rounds}"),
-            self._personal.equip() as program,
+            self._personal.equip(recipe.directory) as program,
         ):
             turn = take_turn(
                 shell, program, request, on_output=self._record_progress, must_end=self._watch_exit(proposals)

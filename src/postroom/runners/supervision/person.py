@@ -135,7 +135,7 @@ class InteractiveSession:
 
         observer = _SessionObserver(terminal)
         try:
-            with self._personal.equip() as equipped:
+            with self._personal.equip(recipe.directory) as equipped:
                 request = ExecuteRequest(
                     build=build,
                     directory=recipe.directory,

@@ -44,12 +44,12 @@ class PersonalSupply:
         return [path for item in inventory.in_clone for path in item.files]
 
     @contextmanager
-    def equip(self) -> Iterator[Program]:
-        """Yield the program for one turn. Outside the sandbox, it finds the user's home by itself."""
+    def equip(self, directory: str) -> Iterator[Program]:
+        """Yield the program for one turn in a `directory`. Outside the sandbox, it finds the user's home by itself."""
         if not (self._program.is_sandboxed and (self._brings_files or self._server_names)):
             yield self._program
             return
-        inventory = self._take_inventory()
+        inventory = self._take_inventory(directory)
         delete(self._folder)  # that of a supervisor that was killed
         self._folder.mkdir(0o700)
         with ExitStack() as stack:
@@ -62,10 +62,10 @@ class PersonalSupply:
             )
             yield program
 
-    def _take_inventory(self) -> "Inventory":
+    def _take_inventory(self, directory: str = "") -> "Inventory":
         from postroom.programs.personal.inventory import Inventory  # it loads three adapters
 
-        return Inventory(self._program, os.environ | self._environment.variables)
+        return Inventory(self._program, os.environ | self._environment.variables, directory)
 
     def _copy_files(self, inventory: "Inventory") -> dict[str, str]:
         """Copy the files of the user's home, and return the links that lead to them."""
@@ -97,6 +97,9 @@ class PersonalSupply:
         """Only the log gets the server's output, since warnings may be published."""
         bridge.close()
         name = bridge.server.name
+        for tool, source in bridge.listed_tools.items():
+            if source:
+                self._journal.announce(f"the tool {tool} of the MCP server {name} is withheld because of {source}")
         advice = ""
         if bridge.problems and bridge.output:
             self._journal.announce(f"the last output of the MCP server {name}:\n{bridge.output}")
