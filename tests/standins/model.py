@@ -41,6 +41,7 @@ def usage_limit(resets_at: int) -> Refusal:
 
 ACCOUNT = {"id": "a", "workspace_backend_origin": "https://chatgpt.com", "account_routing_override": "NO_CONSTRAINT"}
 """Codex looks a subscription's account up before its first request."""
+RENEWED_LOGIN = {"access_token": "renewed", "refresh_token": "next", "expires_in": 86_400, "scope": "user:inference"}
 RATE_LIMIT = Refusal(429, {"type": "rate_limit_error", "message": "Too many requests"}, {})
 BAD_LOGIN = Refusal(401, {"type": "authentication_error", "message": "Invalid API key"}, {})
 OUTAGE = Refusal(503, {"type": "api_error", "message": "Service unavailable"}, {})
@@ -66,6 +67,8 @@ class Model:
         """While set, every request gets this error."""
         self.refusals: dict[str, Refusal] = {}
         """The same for the requests to one path."""
+        self.renewals: list[str] = []
+        """Each request for a new access token."""
         self.requests: list[tuple[str, dict[str, str]]] = []
         """The host and path of each request for an answer, and its headers together with the model's name."""
         self.tls: ssl.SSLContext | None = None
@@ -96,8 +99,12 @@ class Model:
                 self.close_connection = True
 
             def do_POST(self) -> None:
-                wanted = json.loads(self.rfile.read(int(self.headers["content-length"])))
+                content = self.rfile.read(int(self.headers["content-length"]))
                 path = self.path.partition("?")[0]
+                if path.endswith("/oauth/token"):
+                    model.renewals.append(content.decode())
+                    return self.answer(json.dumps(RENEWED_LOGIN).encode(), "application/json")
+                wanted = json.loads(content)
                 speak = next((each for end, each in DIALECTS.items() if path.endswith(end)), None)
                 if speak is None:  # Claude Code also asks how many tokens a text has
                     return self.answer(b'{"input_tokens": 1, "totalTokens": 1}', "application/json")

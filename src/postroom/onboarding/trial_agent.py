@@ -1,6 +1,7 @@
 """A runner's program as the agent that a trial asks."""
 
 import math
+import secrets
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -25,6 +26,8 @@ class TrialAgent:
     is_sandboxed: bool
     usages: list[Usage] = field(default_factory=list)
     """Of its turns so far."""
+    conversation: str = field(default_factory=secrets.token_hex)
+    """As in `Program`."""
 
     def model_keys(self, variables: Mapping[str, str], logins: Path) -> set[str]:
         return self._program().model_keys(variables, logins)
@@ -53,7 +56,7 @@ class TrialAgent:
         )
 
     def _program(self) -> Program:
-        return program_for(
+        program = program_for(
             self.name,
             self.arguments,
             protocol=self.protocol,
@@ -61,3 +64,5 @@ class TrialAgent:
             is_sandboxed=self.is_sandboxed,
             allow_tools=["edit"],
         )
+        program.conversation = self.conversation
+        return program

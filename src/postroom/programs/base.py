@@ -1,5 +1,6 @@
 """The interface of a program adapter."""
 
+import secrets
 import shlex
 import sys
 from abc import ABC, abstractmethod
@@ -37,6 +38,8 @@ class Program(ABC):
     login: ClassVar[Login | None] = None
     conversations: ClassVar[str] = ""
     """Without a `login`, the folder in the home that setup and check must not see."""
+    other_folders: ClassVar[Sequence[str]] = (".agents",)
+    """Further folders in the home from which it loads settings, instructions or skills."""
     key: ClassVar[str] = "ANTHROPIC_API_KEY or OPENAI_API_KEY"
     """Names what the sandbox needs if it has no login."""
     read_only_arguments: ClassVar[Sequence[str]] = ()
@@ -73,6 +76,8 @@ class Program(ABC):
         """Whether it runs in Postroom's sandbox, where it may do everything."""
         self.allow_tools = list(allow_tools)
         self.delivery = Delivery()
+        self.conversation = secrets.token_hex()
+        """Names its folders in the sandbox. By default they are empty at first, and no other program gets them."""
 
     @abstractmethod
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
@@ -113,15 +118,18 @@ class Program(ABC):
         """Return the user's untracked instructions for the repository, which the workspace's `folder` lacks."""
         return ""
 
-    def sandbox_profile(self, variables: Mapping[str, str], logins: Path) -> SandboxProfile:
+    def sandbox_profile(
+        self, variables: Mapping[str, str], logins: Path, *, is_resumed: bool = False
+    ) -> SandboxProfile:
         """Return what the program needs in a sandbox; raise ValueError for invalid settings.
 
         `logins` is the runner's folder that has `login.folder`. The agent writes there, so no file of it is read.
         """
         builder = ProfileBuilder(HostEnvironment(variables), is_logged_in=self._is_logged_in(logins))
         self._configure_sandbox(builder)
+        state_folder = self.state_folder(is_resumed=is_resumed)
         profile = builder.build(
-            command=[self.executable, *self.arguments], state_folder=self._state_folder(), is_script=not self.is_known
+            command=[self.executable, *self.arguments], state_folder=state_folder, is_script=not self.is_known
         )
         return replace(profile, mounts=self.delivery.mounts, links=self.delivery.links)
 
@@ -134,13 +142,25 @@ class Program(ABC):
         except ValueError:  # the program's start reports this
             return set()
 
-    def _state_folder(self) -> StateFolder | None:
-        if self.login:
-            variable = "" if self.login.subfolder else self.login.variable
-            return StateFolder(path=self.login.folder, variable=variable, login_files=self.login.files)
-        if self.conversations:
-            return StateFolder(path=self.conversations)
-        return None
+    def state_folder(self, *, is_resumed: bool = False) -> StateFolder | None:
+        """Describe the program's folders in the sandbox's home, if Postroom knows them."""
+        login = self.login
+        state = StateFolder(
+            path=login.folder if login else self.conversations,
+            other_paths=self.other_folders,
+            conversation=self.conversation,
+            is_resumed=is_resumed,
+        )
+        if login:
+            variable = "" if login.subfolder else login.variable
+            state = replace(
+                state,
+                variable=variable,
+                login_files=login.files,
+                login_locks=login.locks,
+                account_keys=login.account_keys,
+            )
+        return state if state.path else None
 
     def _is_logged_in(self, logins: Path) -> bool:
         if not self.login:

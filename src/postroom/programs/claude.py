@@ -144,6 +144,7 @@ class ClaudeCode(Program):
         folder=".claude",
         files=(".credentials.json", ".claude.json"),
         variable="CLAUDE_CONFIG_DIR",
+        account_keys=("oauthAccount", "primaryApiKey"),
     )
     budget_option = "--max-budget-usd"
     long_command_variables: ClassVar[Mapping[str, str]] = {"BASH_DEFAULT_TIMEOUT_MS": "600000"}

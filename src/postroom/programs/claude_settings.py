@@ -13,7 +13,7 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.programs.events import Event, read_json
 from postroom.programs.model import Account
 from postroom.programs.profile_builder import ANTHROPIC_URL, HostEnvironment, ProfileBuilder, parse_headers
-from postroom.sandbox.profile import ANTHROPIC_KEYS
+from postroom.sandbox.profile import ANTHROPIC_KEYS, LOGIN_MOUNT_POINT
 
 MAX_SETTINGS_BYTES = 2 * 1024 * 1024
 REJECTED = "disabledMcpjsonServers"
@@ -188,6 +188,7 @@ def configure_sandbox(builder: ProfileBuilder, repository: str | None) -> None:
     builder.host = HostEnvironment(variables)
     builder.variables |= {name: value for name, value in from_settings.items() if _MODEL_VARIABLE.fullmatch(name)}
     builder.variables["CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC"] = "1"
+    builder.variables["CLAUDE_SECURESTORAGE_CONFIG_DIR"] = LOGIN_MOUNT_POINT  # all runs take one lock to renew it
     settings = user.pick(*PREFERENCES) | {
         "permissions": user["permissions"].pick("deny", "ask"),
         REJECTED: _texts(user[REJECTED], project[REJECTED]),

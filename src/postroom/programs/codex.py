@@ -93,6 +93,7 @@ class Codex(Program):
         folder=".codex",
         files=("auth.json",),
         variable="CODEX_HOME",
+        locks=("auth.lock",),
     )
     key = "CODEX_API_KEY"
     tool_timeout_s = LONG_TOOL_TIMEOUT_S

@@ -20,6 +20,7 @@ class Copilot(AcpProgram):
 
     passes_server = False  # it drops a session's stdio servers
     conversations = ".copilot"
+    other_folders = (".agents", ".claude")
     key = f"{TOKEN} in the runner's environment"
     resume_options = ("--resume={}", "--no-auto-update", "--disable-builtin-mcps")
 

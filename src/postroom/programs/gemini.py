@@ -25,6 +25,7 @@ class Gemini(AcpProgram):
         files=("oauth_creds.json", "google_accounts.json"),
         variable="GEMINI_CLI_HOME",
         subfolder=".gemini",
+        account_keys=("active", "old"),
     )
     key = KEY
     resume_options = ("--resume", "{}", "--skip-trust")

@@ -175,6 +175,10 @@ class Login:
     """Moves the folder."""
     subfolder: str = ""
     """Where the folder is then, below the variable's value."""
+    locks: tuple[str, ...] = ()
+    """The files in the folder that the program locks while it renews the credentials."""
+    account_keys: tuple[str, ...] = ()
+    """What describes the account in the other `files`, which are JSON."""
 
 
 class EntryKind(StrEnum):

@@ -115,6 +115,7 @@ class Opencode(Program):
         variable="XDG_DATA_HOME",
         subfolder="opencode",
     )
+    other_folders = (".config/opencode", ".local/state/opencode", ".opencode", ".agents", ".claude")
     key = "the provider's API key"
     tool_timeout_s = LONG_TOOL_TIMEOUT_S
     resume_options = ("--session", "{}")

@@ -46,10 +46,10 @@ PROVIDERS = {
 """The URL and the variables of common providers. opencode's catalog has the others, but no URL for most of these."""
 DISABLED_FEATURES = ("AUTOUPDATE", "LSP_DOWNLOAD", "MODELS_FETCH", "SHARE")
 INSTALLED = {
-    ".config/opencode/node_modules/.keep": "",
-    ".config/opencode/package-lock.json": '{"packages": {"": {"dependencies": {"@opencode-ai/plugin": "*"}}}}',
+    "node_modules/.keep": "",
+    "package-lock.json": '{"packages": {"": {"dependencies": {"@opencode-ai/plugin": "*"}}}}',
 }
-"""Keeps opencode from asking npm for a package that Postroom's plugin does not use."""
+"""In each folder of settings, this keeps opencode from asking npm for a package that Postroom's plugin does not use."""
 MANAGED = Path("/etc/opencode")
 _FILES = ("opencode.json", "opencode.jsonc")
 _FRONT_MATTER = re.compile(r"\s*---\s*\n(.*?\n)---", re.DOTALL)
@@ -107,7 +107,8 @@ def configure_sandbox(builder: ProfileBuilder, repository: str | None, model: st
     settings["provider"] = _configure_providers(builder, user["provider"], chosen)
     if builder.is_logged_in:
         builder.reaches_model = True
-    builder.files |= INSTALLED
+    for folder in (".config/opencode", ".opencode"):
+        builder.files |= {f"{folder}/{name}": text for name, text in INSTALLED.items()}
     builder.files[".config/opencode/opencode.json"] = json.dumps(settings)
     builder.variables |= {f"OPENCODE_DISABLE_{name}": "1" for name in DISABLED_FEATURES}
     rules = merge_rules(read_overrides(builder.host, [Path(repository)] if repository else []))

@@ -106,7 +106,7 @@ def take_turn(
         directory=request.directory,
         limits=limits,
         stdin=request.prompt,
-        profile=profile_for(program, shell.isolation),
+        profile=profile_for(program, shell.isolation, request.session),
         needs=request.needs,
         begin_prepare=request.begin_prepare,
     )
@@ -168,11 +168,11 @@ def _is_model_to_blame(cutoff: str | None, unanswered_s: float | None) -> bool:
     return cutoff == "silence" or (cutoff == "time" and unanswered_s > MODEL_TIMEOUT_S)
 
 
-def profile_for(program: Program, isolation: Isolation) -> SandboxProfile:
-    """Return what a program needs in an isolation; raise ValueError for invalid settings."""
+def profile_for(program: Program, isolation: Isolation, session: str | None) -> SandboxProfile:
+    """Return what a program needs to begin or resume a `session`; raise ValueError for invalid settings."""
     if not isolation.needs_profile:
         return SandboxProfile()
-    return program.sandbox_profile(isolation.variables, isolation.config.folders.login)
+    return program.sandbox_profile(isolation.variables, isolation.config.folders.login, is_resumed=bool(session))
 
 
 class _TurnObserver(Observer):

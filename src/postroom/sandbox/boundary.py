@@ -18,6 +18,7 @@ from postroom.core.checks import TOOLS, port_of
 from postroom.core.hosts import Host
 from postroom.sandbox import bubblewrap, mounts, quarantine, services
 from postroom.sandbox.conda.libraries import loader_options
+from postroom.sandbox.conversations import ConversationFolders
 from postroom.sandbox.isolation import MARK, Area, Isolation, Launch, Probe, Unavailable, activate
 from postroom.sandbox.model import Log
 from postroom.sandbox.needs import NO_NEEDS, Needs
@@ -116,24 +117,25 @@ class Sandbox(Isolation):
         read_only += [*self._files_of(profile.command), *profile.read_only, *area.read_only]
 
         self._home.mkdir(0o700, parents=True, exist_ok=True)
-        writable = [self._home]
         links = {}
+        conversation = None
+        conversation_mounts = []
         if state := profile.state_folder:
             if self.quarantine:
                 quarantine.lend_login(state, source=self.login, target=self._shown_login)
-            target = self._shown_login / state.path
-            target.mkdir(0o700, parents=True, exist_ok=True)
-            writable.append(target)
-            links[state.path] = str(target)
+            conversation = ConversationFolders(state, self._shown_login)
+            conversation_mounts = conversation.prepare()
+            links = conversation.links
             if state.variable:
                 variables[state.variable] = str(self._home / state.path)
 
         prefix = bubblewrap.command(
             folder=folder,
             read_only=[*self._tools.folders, *own_folders(self.data), *read_only],
-            writable=[*writable, *area.writable],
+            writable=[self._home, *area.writable],
             hidden=self.private,
         )
+        prefix += conversation_mounts
         for inside, outside in profile.mounts.items():
             prefix += ["--ro-bind", str(outside), inside]
         links.update(profile.links)
@@ -147,6 +149,8 @@ class Sandbox(Isolation):
         if gateway.bundle:
             files[BUNDLE] = gateway.bundle.encode()
         with self._start_proxy(proxy, allowed, profile, links) as control, ExitStack() as stack:
+            if conversation:
+                stack.callback(conversation.return_login)
             command = [*_ENTRY, str(control.fileno())]
             if servers:
                 files[_PLAN] = json.dumps(self._plan(area, needs, servers, prepare_limit_s)).encode()

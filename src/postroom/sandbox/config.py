@@ -14,7 +14,7 @@ class Folders(NamedTuple):
 
     home: Path
     login: Path
-    """The agent program's login and conversations."""
+    """The agent program's login. The folders of its conversations are beside it."""
 
 
 def folders_of(data: Path, name: str) -> Folders:

@@ -6,6 +6,8 @@ from pathlib import Path
 
 PROXY_PORT = 31280
 """Where the proxy and its relays listen inside."""
+LOGIN_MOUNT_POINT = "/run/postroom/login"
+"""Where an agent finds the folder with the runner's login."""
 ANTHROPIC_KEYS = ("ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN")
 OPENAI_KEYS = ("OPENAI_API_KEY", "CODEX_API_KEY")
 CREDENTIALS = (
@@ -34,12 +36,20 @@ class Relay:
 
 @dataclass(frozen=True, kw_only=True)
 class StateFolder:
-    """A folder in the home with a program's login and conversations. Setup and checks do not see it."""
+    """A folder in the home with a program's state. Each conversation has its own; setup and checks see none."""
 
     path: str
     variable: str = ""
     """A variable that tells the program where the folder is."""
     login_files: Sequence[str] = ()
+    login_locks: Sequence[str] = ()
+    account_keys: Sequence[str] = ()
+    """These three are as in the program's `Login`."""
+    other_paths: Sequence[str] = ()
+    """Further folders in the home from which the program loads settings, instructions or skills."""
+    conversation: str
+    """Commands with the same name here share all these folders."""
+    is_resumed: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,7 +10,7 @@ from standins.wiki_site import SECRET
 
 ALONE = {
     "claude": ["claude", "-p", "--allowedTools", "mcp__wiki", "--", "Look it up"],
-    "codex": ["codex", "exec", "Look it up"],
+    "codex": ["codex", "exec", "-c", "mcp_optional_startup_grace_ms=30000", "Look it up"],
     "opencode": ["opencode", "run", "Look it up"],
 }
 

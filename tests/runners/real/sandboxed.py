@@ -10,7 +10,14 @@ from requirements import require
 from runners.real.site import Site
 
 KEY = "real-key-0123456789"
-HOSTS = ("api.anthropic.com", "api.openai.com", "openrouter.ai", "chatgpt.com")
+HOSTS = (
+    "api.anthropic.com",
+    "api.openai.com",
+    "openrouter.ai",
+    "chatgpt.com",
+    "auth.openai.com",
+    "platform.claude.com",
+)
 STRICT = {
     "claude": ["--permission-mode", "plan", "--allowedTools", "Read"],
     "codex": ["--sandbox", "read-only"],

@@ -141,7 +141,7 @@ class InteractiveSession:
                     directory=recipe.directory,
                     limits=Limits(time_s=LIMIT_S, output_bytes=MAX_COMMAND_OUTPUT),
                     stdin=descriptors[0],
-                    profile=profile_for(equipped, shell.isolation),
+                    profile=profile_for(equipped, shell.isolation, self._session),
                     needs=recipe.needs,
                     begin_prepare=workspace.begin_prepare,
                 )

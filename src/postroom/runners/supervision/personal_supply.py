@@ -12,6 +12,7 @@ from postroom.programs import Program
 from postroom.programs.delivery import BridgedServer, Delivery
 from postroom.programs.personal.bridge import CLIENT, Bridge
 from postroom.runners.job import Job, marker_of
+from postroom.runners.supervision.home_edits import setting_edits_aside
 from postroom.runners.supervision.journal import Journal
 from postroom.sandbox.config import Environment
 
@@ -46,6 +47,15 @@ class PersonalSupply:
     @contextmanager
     def equip(self, directory: str) -> Iterator[Program]:
         """Yield the program for one turn in a `directory`. Outside the sandbox, it finds the user's home by itself."""
+        with self._deliver(directory) as program, ExitStack() as stack:
+            state = program.state_folder()
+            if state and program.is_sandboxed and not self._job.is_quarantined:  # a fork's home is disposable
+                folders = self._job.config.sandbox_config.folders
+                stack.enter_context(setting_edits_aside(folders, state, program.delivery.links, self._journal.warn))
+            yield program
+
+    @contextmanager
+    def _deliver(self, directory: str) -> Iterator[Program]:
         if not (self._program.is_sandboxed and (self._brings_files or self._server_names)):
             yield self._program
             return

@@ -43,6 +43,7 @@ from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
 from postroom.verify.base_health import find_breakage
 from postroom.verify.evidence.model import is_unchecked
+from postroom.verify.results import digest
 
 _WITHOUT_SERVICE = """
 In your workspace, {failure}, so this turn runs without it. The checks need it.
@@ -78,6 +79,7 @@ class Steps:
             attachments=attachments,
             is_sandboxed=config.sandbox,
         )
+        self._program.conversation = digest(job.workspace)  # a subject keeps its workspace, and a review has another
         self.workspace = Workspace(
             repository=config.repository,
             folder=job.workspace,

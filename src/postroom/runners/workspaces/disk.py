@@ -20,6 +20,7 @@ from postroom.runners.workspaces import setups
 from postroom.runners.workspaces.removal import TRASH
 from postroom.runners.workspaces.workspace import IDLE, METADATA, Workspace
 from postroom.sandbox.config import folders_of
+from postroom.sandbox.conversations import CONVERSATIONS
 from postroom.verify.recipes.recipe import Recipe
 
 MAX_IDLE_S = 30 * 86_400
@@ -188,6 +189,10 @@ def _remove_expired(data: Path, job: Job) -> list[str]:
     warnings = []
     for folder in CheckFolder.find(data):
         folder.clear(unused_s=MAX_IDLE_S)
+    for conversation in folders_of(data, job.config.runner).login.with_name(CONVERSATIONS).glob("*"):
+        with suppress(OSError):  # another run is deleting it
+            if time.time() - conversation.stat().st_mtime >= MAX_IDLE_S:
+                delete(conversation)
     for trash in list_trash(data):
         try:
             delete(trash)
