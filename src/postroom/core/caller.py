@@ -20,6 +20,8 @@ REPEAT_VARIABLE = "POSTROOM_TOOL_REPEAT_S"
 """For how many seconds `postroom mcp` repeats such a call, before it leaves that to the model."""
 TRIAL_RUN = "trial"
 """The value of POSTROOM_RUN in a trial, which has no daemon."""
+NO_TOKEN = "none"
+"""The value of POSTROOM_TOKEN for an agent that gets none of Postroom's tools."""
 PROGRAMS = re.compile(
     r"(?:^|/)(claude|codex|opencode|gemini|qwen|copilot|aider|goose|amp|crush|cursor-agent)(?:\.js)?$"
 )

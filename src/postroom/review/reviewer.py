@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass, replace
 
+from postroom.core.caller import NO_TOKEN
 from postroom.detect.model import Budget
 from postroom.programs import Program, program_for
 from postroom.programs.model import NO_USAGE, Usage
@@ -102,7 +103,7 @@ class Reviewer:
             budget_usd=self.budget.usd - (self.usage.cost_usd or 0),
             session=self._session,
             spent=self.usage,
-            variables={"POSTROOM_TOKEN": "none", **self.program.long_command_variables},
+            variables={"POSTROOM_TOKEN": NO_TOKEN, **self.program.long_command_variables},
             add_unreported=self.add_unreported,
         )
         started_at = time.monotonic()
