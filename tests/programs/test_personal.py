@@ -6,9 +6,10 @@ import os
 import pytest
 
 from postroom.core.settings import Runner
-from postroom.programs import program_for
-from postroom.programs.personal import files
+from postroom.programs import opencode_settings, program_for
+from postroom.programs.personal import files, restrictions
 from postroom.programs.personal.inventory import Inventory
+from postroom.programs.personal.model import Tool
 from postroom.runners.configuration.environment import Secrets, reserve_for_servers
 from runners.repositories import sh
 
@@ -100,7 +101,7 @@ def test_a_variable_of_a_chosen_server_goes_only_to_that(home, monkeypatch, prog
     (home / file).write_text(text, "utf-8-sig")
     server = take(home, program, A="sesame").setup.servers["wiki"]
     assert server.command == ["wiki"]
-    assert server.variables == {"A": "sesame"}
+    assert server.variables["A"] == "sesame"
     assert server.folder == home
 
     monkeypatch.setenv("A", "sesame")
@@ -123,3 +124,74 @@ def test_an_unset_variable_and_postrooms_own_server_are_named(home):
 def test_a_broken_file_of_servers_is_named(home):
     (home / "shop/.mcp.json").write_text('{"mcpServers": {')
     assert ".mcp.json must be a JSON object" in take(home).find_server_problem("wiki")
+
+
+@pytest.fixture
+def wiki_with(home, monkeypatch):
+    """Return a function that writes one more file, and takes the inventory. `test_real_restrictions.py` has others."""
+    monkeypatch.setattr(restrictions, "CLAUDE_MANAGED", home / "etc")
+    monkeypatch.setattr(restrictions, "CODEX_MANAGED", home / "etc")
+    monkeypatch.setattr(opencode_settings, "MANAGED", home / "etc")
+    installed = {"plugins": {"guard": [{"installPath": str(home / "guard")}]}}
+    settings = {
+        ".claude.json": '{"mcpServers": {"wiki": {"url": "https://wiki.test/mcp"}}}',
+        ".claude/settings.json": '{"enabledPlugins": {"guard": true}}',
+        ".claude/plugins/installed_plugins.json": json.dumps(installed),
+        ".codex/config.toml": 'mcp_servers.wiki.url = "https://wiki.test/mcp"',
+        ".config/opencode/opencode.json": '{"mcp": {"wiki": {"url": "https://wiki.test/mcp"}}}',
+    }
+
+    def take_with(program, file, text):
+        for name, content in (settings | {file: text}).items():
+            (home / name).parent.mkdir(parents=True, exist_ok=True)
+            (home / name).write_text(content, "utf-8-sig", newline="\r\n")
+        adapter = program_for(program, repository=str(home / "shop"), is_sandboxed=True)
+        return Inventory(adapter, {"HOME": str(home)}, directory="web")
+
+    return take_with
+
+
+ASK = '{"permissions": {"ask": ["mcp__wiki__edit"]}}'
+HOOK = '{"hooks": {"PreToolUse": [{"matcher": "Bash|mcp__wiki__edit", "hooks": [{}]}, {"hooks": [{"async": true}]}]}}'
+
+
+@pytest.mark.parametrize(
+    ("program", "file", "text"),
+    [
+        ("claude", "etc/managed-settings.d/10-wiki.json", ASK),
+        ("claude", ".claude/remote-settings.json", ASK),
+        ("claude", "shop/web/.claude/settings.local.json", f"// mine\n{ASK}"),
+        ("claude", "guard/hooks/hooks.json", HOOK),
+        ("codex", ".codex/hooks.json", HOOK),
+        ("codex", "etc/managed_config.toml", 'mcp_servers.wiki.tools.edit.approval_mode = "prompt"'),
+        ("codex", "shop/web/.codex/config.toml", 'mcp_servers.wiki.default_tools_approval_mode = "writes"'),
+        ("opencode", "etc/opencode.json", '{"permission": {"wiki_edit": {"*": "ask"}}}'),
+        ("opencode", "shop/opencode.json", '{"permission": {"wiki_read": "allow"}, "tools": {"wiki*": false}}'),
+        ("opencode", "shop/.opencode/agents/a.md", "---\ndescription: a: b\npermission:\n  wiki_edit: ask\n---\n"),
+    ],
+)
+def test_a_restriction_in_any_file_comes_with_the_server(wiki_with, program, file, text):
+    inventory = wiki_with(program, file, text)
+    server = inventory.setup.servers["wiki"]
+    assert inventory.find_server_problem("wiki") is None
+    assert server.find_restriction(Tool("edit"))
+    assert not server.find_restriction(Tool("read", is_read_only=True))
+
+
+@pytest.mark.parametrize(
+    ("program", "file", "text"),
+    [
+        ("claude", ".claude/settings.json", ASK[:-1]),
+        ("claude", "shop/.claude/settings.local.json", "[]"),
+        ("claude", "etc/managed-mcp.json", "{}"),
+        ("claude", "etc/managed-settings.json", '{"deniedMcpServers": [{"serverUrl": "https://*.TEST"}]}'),
+        ("claude", "etc/managed-settings.json", '{"allowedMcpServers": []}'),
+        ("claude", "etc/managed-settings.json", '{"strictPluginOnlyCustomization": ["mcp"]}'),
+        ("codex", "etc/requirements.toml", "[mcp_servers]"),
+        ("codex", "shop/web/.codex/config.toml", "[mcp_servers"),
+        ("opencode", "shop/.opencode/opencode.jsonc", "{"),
+        ("opencode", ".opencode/agents/build.md", "---\npermission: {\n---\n"),
+    ],
+)
+def test_a_file_that_is_broken_or_rules_the_server_out_is_named(wiki_with, program, file, text):
+    assert file in wiki_with(program, file, text).find_server_problem("wiki")

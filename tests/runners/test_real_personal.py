@@ -5,9 +5,9 @@ import shutil
 import pytest
 import tomlkit
 
-from runners.real.personal import add_server, look_up
+from runners.real.personal import add_server, look_up, run_alone
 from runners.real.sandboxed import Boxed
-from runners.real.site import COMMIT, SHELL_TOOLS, shown
+from runners.real.site import COMMIT, SHELL_TOOLS, only, shown
 from standins.wiki_site import SECRET, SIGNED, WIKI, serve_wiki
 
 pytestmark = pytest.mark.agents
@@ -68,6 +68,7 @@ async def test_the_agent_has_the_users_files_and_server_but_not_its_secret(site)
         assert todo["state"] == "done"
         assert sent(site, texts) == texts
         assert f"Prices {SIGNED}" in shown(site, -1)
+        assert "it sees your user's own checkout, without your changes" in shown(site, 0)
         assert "hits: 0" in shown(site, -1)
         assert "Read-only file system" in shown(site, -1)
         assert run["warnings"] == []
@@ -98,7 +99,7 @@ async def test_a_remote_server_answers_and_a_forks_run_gets_nothing(site):
 
 async def test_servers_that_fail_are_warnings_and_the_work_goes_on(site):
     add_server(site, "wiki", command=WIKI)
-    add_server(site, "gone", command=["false"])
+    add_server(site, "gone", command=["sh", "-c", 'echo "bad: $*" >&2', "gone", "--api-key", "open-sesame"])
     add_server(site, "mail", command=["postroom", "mcp"])
     add_server(site, "silent", command=["sleep", "1000"])
     site.model.script = [*look_up(site, "crash"), site.shell("echo full > cart"), "Done."]
@@ -109,6 +110,7 @@ async def test_servers_that_fail_are_warnings_and_the_work_goes_on(site):
     warnings = "\n".join(run["warnings"])
     assert "wiki ended during a call" in warnings
     assert "gone did not start" in warnings
+    assert "bad: --api-key [redacted]" in (site.data / "runs" / f"{run['id']}.log").read_text()
     assert "silent did not start" in warnings
     assert "does not get the MCP server postroom" in warnings
     assert "The MCP server mail" in warnings
@@ -122,3 +124,29 @@ async def test_a_call_that_hangs_ends_at_the_users_timeout(site):
         todo, run = await site.work()
     assert todo["state"] == "done"
     assert "wiki left a call unanswered" in str(run["warnings"])
+
+
+@only("claude")
+async def test_claude_code_gets_as_much_in_a_run_as_alone(site):
+    """That is the untracked AGENTS.md, a local server's variable, a helper's headers, and a session after the first."""
+    site.write("shop/AGENTS.md", "clone-instruction")
+    add_server(site, "local", command=WIKI)
+    site.write("shop/.claude/settings.local.json", {"permissions": {"allow": ["mcp__local"]}})
+    helper = """printf '{"Authorization": "Bearer %s"}' $WIKI_ACCESS"""
+    expected = ["clone-instruction", f"The project is {site.home.shop}.", f"Prices {SIGNED}"]
+    site.model.script = [
+        ("ToolSearch", {"query": "select:mcp__wiki__lookup,mcp__local__lookup"}),
+        ("mcp__local__lookup", {"page": "project"}),
+        ("mcp__wiki__lookup", {"page": "forget"}),
+        ("mcp__wiki__lookup", {"page": "Prices"}),
+        "Done.",
+    ]
+    with serve_wiki() as url:
+        add_server(site, "wiki", url=url, headers={}, headersHelper=helper)
+        run_alone(site)
+        assert sent(site, expected) == expected
+        site.model.bodies.clear()
+        async with site.serving(personal_files=True, mcp_servers=["wiki", "local"]):
+            _, run = await site.work()
+    assert sent(site, expected) == expected
+    assert run["warnings"] == []

@@ -152,7 +152,7 @@ class Model:
         step = self.script[spoken] if spoken < len(self.script) else "I have read it."
         if isinstance(step, str):
             return step
-        name = next((tool for tool in tools if re.sub(r".*(__|postroom[_-])", "", tool) == step[0]), None)
+        name = next((tool for tool in tools if step[0] in (tool, re.sub(r".*(__|postroom[_-])", "", tool))), None)
         arguments, shown = json.dumps(step[1]), "\n".join(turn.text for turn in turns)
         for mark, pattern in (("$td", r"td_[0-9a-f-]{36}"), ("$ls", r"ls_[0-9a-f-]{36}")):
             arguments = arguments.replace(mark, (re.findall(pattern, shown) or ["?"])[-1])

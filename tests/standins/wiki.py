@@ -18,6 +18,8 @@ def lookup(page: str) -> str:
     """Read a page of the wiki."""
     if page == "crash":
         os._exit(1)
+    if page == "project":
+        return f"The project is {os.environ.get('CLAUDE_PROJECT_DIR')}."
     if page == "hang":
         time.sleep(3600)
     proof = hashlib.sha256(os.environ["WIKI_ACCESS"].encode()).hexdigest()
@@ -28,9 +30,23 @@ def serve(transport):
     app = server.sse_app() if transport == "sse" else server.streamable_http_app()
     login = (b"authorization", f"Bearer {os.environ['WIKI_ACCESS']}".encode())
 
+    ended_sessions = set()
+
     async def guarded(scope, receive, send):
-        is_refused = scope["type"] == "http" and login not in scope["headers"]
-        await (Response(status_code=401) if is_refused else app)(scope, receive, send)
+        session = dict(scope.get("headers", ())).get(b"mcp-session-id")
+
+        async def receive_and_note():
+            message = await receive()
+            if session and b'"page":"forget"' in message.get("body", b""):
+                ended_sessions.add(session)
+            return message
+
+        if scope["type"] == "http" and login not in scope["headers"]:
+            await Response(status_code=401)(scope, receive, send)
+        elif session in ended_sessions:
+            await Response(status_code=404)(scope, receive, send)
+        else:
+            await app(scope, receive_and_note, send)
 
     listener = socket.create_server(("127.0.0.1", 0))
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

@@ -14,8 +14,8 @@ from typing import IO
 
 from postroom.programs.events import Event, merged
 from postroom.programs.personal.model import OWN_NAME, McpServer, Tool
+from postroom.programs.personal.server_secrets import redact_settings
 from postroom.sandbox.cleanup import end_processes
-from postroom.sandbox.redaction import Redactor, find_in_setting
 
 CLIENT = [os.path.realpath(sys.executable), "-I", "-S", str(Path(__file__).with_name("client.py"))]
 """Followed by the socket's path, the command that a program starts in place of the server."""
@@ -29,6 +29,8 @@ EXIT_TIMEOUT_S = 1.0
 CLOSE_TIMEOUT_S = 30
 KEPT_LINES = 20
 MAX_KEPT_LINE = 2000
+_REFUSED_HANDSHAKE = (-32601, -32022)
+"""The errors "method not found" and "unsupported protocol version"."""
 
 
 class Bridge:
@@ -87,13 +89,7 @@ class Bridge:
     @property
     def output(self) -> str:
         """The last lines that the server has logged, without the values of its settings."""
-        server = self.server
-        secrets = [server.url, *server.variables.values()]
-        for value in server.headers.values():
-            secrets += value.split()
-        for word in (*server.command, server.url):
-            secrets += find_in_setting("", word)
-        return Redactor(secrets).text("\n".join(self._output.copy()))
+        return redact_settings(self.server, "\n".join(self._output.copy()))
 
     def _accept(self) -> None:
         with suppress(OSError):
@@ -139,6 +135,8 @@ class _Connection:
         self._client = client
         self._process = process
         self._has_answered = False
+        self._handshake_id: object = None
+        self._has_refused_handshake = False
         self._has_exited_first = False
         self._open_calls: set[str] = set()
         self._stop_reason = ""
@@ -169,6 +167,8 @@ class _Connection:
     def _find_problem(self) -> str | None:
         if self._stop_reason:
             return f"was stopped, because {self._stop_reason}"
+        if self._has_refused_handshake:
+            return "refused `initialize`. Postroom cannot connect to a server that speaks only MCP 2026-07-28 or later"
         if not self._has_answered:
             return "did not start"
         if self._has_exited_first:
@@ -181,13 +181,15 @@ class _Connection:
         server = self._bridge.server
         with suppress(OSError), stdin, self._client.makefile("rb") as requests:
             if server.url:
-                settings = {"url": server.url, "headers": server.headers, "is_sse": server.is_sse}
+                settings = Event(vars(server)).pick("name", "url", "headers", "headers_helper", "is_sse")
                 stdin.write(_encode(settings))
             try:
                 for line in self._read_lines(requests, "the agent"):
                     message = _parse(line)
                     if not message.members:  # such as a batch, which could hide a call
                         continue
+                    if message["method"].text == "initialize":
+                        self._handshake_id = message["id"].value
                     if message["method"].text == "tools/call":
                         if not self._bridge.allows(message["params"]["name"].text):
                             self._refuse(message)
@@ -233,6 +235,8 @@ class _Connection:
             self._has_answered = True
         if not message["method"]:
             self._open_calls.discard(repr(message["id"].value))
+            if self._handshake_id is not None and message["id"].value == self._handshake_id:
+                self._has_refused_handshake = message["error"]["code"].value in _REFUSED_HANDSHAKE
 
     def _keep_log(self, stderr: IO[bytes]) -> None:
         with stderr:

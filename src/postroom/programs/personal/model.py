@@ -46,6 +46,8 @@ class McpServer:
     variables: Mapping[str, str] = field(default_factory=dict, repr=False)
     url: str = field(default="", repr=False)
     headers: Mapping[str, str] = field(default_factory=dict, repr=False)
+    headers_helper: str = field(default="", repr=False)
+    """A shell command that prints further headers as a JSON object."""
     is_sse: bool = False
     """Whether the URL has the transport that preceded Streamable HTTP."""
     references: Sequence[str] = ()

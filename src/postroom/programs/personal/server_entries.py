@@ -12,6 +12,7 @@ from postroom.programs.personal.model import McpServer
 from postroom.programs.profile_builder import HostEnvironment
 
 _CLAUDE_REFERENCE = re.compile(r"\$\{(\w+)(?::-([^}]*))?\}")
+_SHELL_REFERENCE = re.compile(r"\$\{?([A-Za-z_]\w*)")
 _OPENCODE_REFERENCE = re.compile(r"\{env:([^}]+)\}")
 
 
@@ -25,16 +26,21 @@ class ServerReader:
         self._references: list[str] = []
         self._problem = ""
 
-    def read_claude(self, entry: Event) -> McpServer:
+    def read_claude(self, entry: Event, clone: Path) -> McpServer:
         def expand(value: Event) -> str:
             return _CLAUDE_REFERENCE.sub(lambda match: self._look_up(match[1], default=match[2]), value.text)
 
+        helper = entry["headersHelper"].text
+        self._references += [name for name in _SHELL_REFERENCE.findall(helper) if not name.startswith("CLAUDE_")]
+        variables = self._host.pick(self._references)  # the run's other variables lack these
+        variables |= {name: expand(value) for name, value in entry["env"].members.items()}
         server = replace(
             self._server,
             command=[expand(word) for word in (entry["command"], *entry["args"].items)],
-            variables={name: expand(value) for name, value in entry["env"].members.items()},
+            variables={"CLAUDE_PROJECT_DIR": str(clone), **variables},
             url=expand(entry["url"]),
             headers={name: expand(value) for name, value in entry["headers"].members.items()},
+            headers_helper=helper,
             is_sse=entry["type"].text == "sse",
             options=entry.pick("alwaysLoad", "timeout"),
         )

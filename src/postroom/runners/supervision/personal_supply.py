@@ -11,6 +11,7 @@ from postroom.git.files import delete
 from postroom.programs import Program
 from postroom.programs.delivery import BridgedServer, Delivery
 from postroom.programs.personal.bridge import CLIENT, Bridge
+from postroom.programs.personal.server_secrets import find_secrets
 from postroom.runners.job import Job, marker_of
 from postroom.runners.supervision.home_edits import setting_edits_aside
 from postroom.runners.supervision.journal import Journal
@@ -43,6 +44,15 @@ class PersonalSupply:
         inventory = self._take_inventory()
         self._journal.warn(inventory.describe_refused(inventory.in_clone))
         return [path for item in inventory.in_clone for path in item.files]
+
+    def describe_servers(self) -> str:
+        """Return what the task says about the user's servers."""
+        if not (self._program.is_sandboxed and self._server_names):
+            return ""
+        return (
+            f"Your user's MCP servers ({', '.join(self._server_names)}) run outside your workspace. If one reads the "
+            "project's files, it sees your user's own checkout, without your changes. Do not edit files through them."
+        )
 
     @contextmanager
     def equip(self, directory: str) -> Iterator[Program]:
@@ -98,6 +108,7 @@ class PersonalSupply:
                 self._journal.warn([problem])
                 continue
             server = inventory.setup.servers[name]
+            self._journal.redactor.learn(find_secrets(server))  # the agent may get them in an error
             socket_name = f"{number}.sock"
             stack.callback(self._close, Bridge(server, self._folder / socket_name, variables))
             bridged.append(BridgedServer(name, [*CLIENT, f"{MOUNT_POINT}/{socket_name}"], server.options))

@@ -317,6 +317,7 @@ class Preparation:
         rules += describe_recipe(
             recipe, self._job.start, is_clean=is_clean, is_set_up=is_set_up, check_rounds=self._job.policy.check_rounds
         )
+        rules.append(self._personal.describe_servers())
         rules.append(recipe.instructions)
         rules.append(self._program.local_instructions(shell.folder(recipe.directory)))
         return [rule.strip() for rule in rules if rule]
