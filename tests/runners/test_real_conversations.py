@@ -29,7 +29,8 @@ async def test_what_an_author_writes_into_its_home_reaches_no_reviewer_and_no_la
     site.write(instructions, "Be strict.")
     edit = f"""
         sed -i s/strict/$(echo planted)-instruction/ ~/{instructions}; mkdir -p ~/{skill}; echo true >> ~/.bashrc
-        printf -- '---\\nname: lenient\\ndescription: %s-skill\\n---\\nText' planted > ~/{skill}/SKILL.md; echo full > cart
+        printf -- '---\\nname: lenient\\ndescription: %s-skill\\n---\\nText' planted > ~/{skill}/SKILL.md
+        echo full > cart
     """
     play(site, [site.shell(edit), "Done.", "NO REMARKS", "It is full."], {})
     async with site.serving(personal_files=True, reviewer=site.program):

@@ -255,3 +255,14 @@ def test_an_interrupted_run_is_saved_but_a_deleted_branch_stays_deleted(shop):
     sh(shop, f"git branch -D {BRANCH}")
     assert not run(shop, "test ! -e one")
     assert not sh(shop, "git branch --list 'postroom/*'")
+
+
+@on_sqlite
+@on_one_git
+async def test_a_conversations_folders_are_deleted_after_a_month_without_use(rig):
+    conversations = rig.folder / "sandboxes/fixer/conversations"
+    sh(rig.folder, f"mkdir -p {conversations}/old {conversations}/new; touch -t 202001010000 {conversations}/old")
+    await rig.configure("touch fix")
+    await rig.finish()
+    await until(lambda: not (conversations / "old").exists())
+    assert (conversations / "new").exists()

@@ -65,6 +65,19 @@ def test_doctor_names_what_an_existing_runner_lacks(plan):
     ]
 
 
+@pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        ('{"permissions": {"ask": ["mcp__wiki"]}}', "because of the ask rule mcp__wiki in"),
+        ("{", "must be a JSON object"),
+    ],
+)
+def test_doctor_says_why_a_server_or_its_tools_do_not_come(plan, tmp_path, settings, expected):
+    (tmp_path / ".claude/settings.json").write_text(settings)
+    plan.set_runner(mcp_servers=["wiki"])
+    assert any(expected in remark.text for remark in personal.examine(plan.planned_runner))
+
+
 def test_doctor_ticks_no_server_and_no_login(plan, tmp_path, monkeypatch):
     (tmp_path / ".claude.json").write_text(json.dumps({"mcpServers": {"wiki": {"command": "false"}}}))
     (tmp_path / ".npmrc").write_text("//npm.shop.test/:_authToken=${SHOP}\n//npm.other.test/:_authToken=${OTHER}")
