@@ -101,11 +101,11 @@ def read_json(file: Path) -> Event:
 
 def read_jsonc(file: Path) -> Event:
     """Read settings that a person writes; raise ValueError if they are broken."""
-    if not file.is_file():
-        return Event(None)
     try:
+        if not file.is_file():
+            return Event(None)
         text = file.read_text("utf-8-sig").strip()
-    except UnicodeDecodeError as error:
+    except (OSError, UnicodeDecodeError) as error:
         raise ValueError(f"{file} cannot be read: {error}") from None
     return parse_jsonc(text or "{}", str(file))
 

@@ -186,7 +186,7 @@ class _Connection:
             try:
                 for line in self._read_lines(requests, "the agent"):
                     message = _parse(line)
-                    if not message.members:  # such as a batch, which could hide a call
+                    if not isinstance(message.value, dict):  # such as a batch, which could hide a call
                         continue
                     if message["method"].text == "initialize":
                         self._handshake_id = message["id"].value
@@ -195,7 +195,7 @@ class _Connection:
                             self._refuse(message)
                             continue
                         self._open_calls.add(repr(message["id"].value))
-                    stdin.write(line)
+                    stdin.write(_encode(message.value))  # the server must not read the line in another way
                     stdin.flush()
             finally:
                 self.is_over.set()  # before the server sees the end of its input
@@ -221,9 +221,8 @@ class _Connection:
                 if message["error"] or not message["jsonrpc"]:
                     self._bridge.log(line)
                 if tools := message["result"]["tools"]:
-                    line = _encode(
-                        merged(message, Event({"result": {"tools": self._bridge.select_tools(tools)}})).value
-                    )
+                    allowed = Event({"result": {"tools": self._bridge.select_tools(tools)}})
+                    line = _encode(merged(message, allowed).value)
                 if message["jsonrpc"]:
                     self._note_answer(message)
                     self._send(line)

@@ -65,9 +65,8 @@ def _read_claude(host: HostEnvironment, clone: UserClone) -> PersonalSetup:
     rejected = [name for name in project[claude_settings.REJECTED].texts if name in local]
     servers = {}
     for name, entry in (state["mcpServers"].members | local).items():
-        servers[name] = ServerReader(name, host, clone.folder if name in local else None).read_claude(
-            entry, clone.folder
-        )
+        reader = ServerReader(name, host, clone.folder if name in local else None)
+        servers[name] = reader.read_claude(entry, clone.folder)
         if name in project["disabledMcpServers"].texts or name in rejected:
             servers[name] = replace(servers[name], problem="you have turned it off for this project in Claude Code")
     in_clone = [clone.location(kind, f".claude/{name}") for name, kind in _CLAUDE_FILES.items()]
