@@ -40,7 +40,8 @@ def offer(
     )
     if not (is_agreed or outcome.is_complete):
         dialog.say("Or answer no, and give your own commands with --setup and --check.")
-    return is_agreed or dialog.confirm(f"Let {program} look for {goal}?", default=True)
+    is_needed = not outcome.is_complete  # screenshots are an extra, for which Enter alone must not spend money
+    return is_agreed or dialog.confirm(f"Let {program} look for {goal}?", default=is_needed)
 
 
 def show_proposal(outcome: TrialOutcome, dialog: Dialog) -> None:

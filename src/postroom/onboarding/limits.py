@@ -41,6 +41,8 @@ def describe_limits(limits: MachineLimits) -> str:
         parts.append(f"${limits.daily_budget_usd:g} a day for all repositories.")
     if limits.issue_budget_usd:
         parts.append(f"${limits.issue_budget_usd:g} for an issue, after which Postroom asks.")
+    if limits.daily_budget_usd or limits.issue_budget_usd:
+        parts.append("Dollars are counted at list prices, also on a subscription.")
     return " ".join(parts)
 
 

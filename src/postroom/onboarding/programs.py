@@ -74,6 +74,25 @@ def offer_reviewer(plan: RunnerPlan, named: str | None, *, dialog: Dialog) -> No
     dialog.say()
 
 
+def offer_budgets(plan: RunnerPlan, *, data: Path, dialog: Dialog) -> None:
+    """Ask before the proposed budgets are written for a subscription, which is not billed by use."""
+    if not (dialog.may_ask and plan.proposes_limits):
+        return
+    program = variants(plan.planned_runner)[0]
+    unconfined = program.model_copy(update={"sandbox": False})  # the sandbox's own login may come later
+    if not accounts.account_of(unconfined, data).is_subscription:
+        return
+    dialog.say(
+        f"{name_of(program.program)} has a subscription, which is not billed by use. Budgets can still keep one issue "
+        "from using up your plan: they count what the tokens would cost at list prices, if the program reports that."
+    )
+    limits = plan.limits
+    question = f"Stop at ${limits.issue_budget_usd:g} for an issue and ${limits.daily_budget_usd:g} a day?"
+    if not dialog.confirm(question, default=True):
+        plan.drop_budgets()
+    dialog.say()
+
+
 def protect_subscriptions(plan: RunnerPlan, *, data: Path, dialog: Dialog) -> None:
     """Plan whether an exported key may replace a subscription. Without an answer it may not."""
     while True:

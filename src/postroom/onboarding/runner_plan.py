@@ -64,6 +64,14 @@ class RunnerPlan:
         if self.limits != MachineLimits.of(settings):
             self.tables[document.TOP_LEVEL] = self.limits._asdict()
 
+    @property
+    def proposes_limits(self) -> bool:
+        return document.TOP_LEVEL in self.tables
+
+    def drop_budgets(self) -> None:
+        self.limits = MachineLimits(at_once=self.limits.at_once)
+        self.tables[document.TOP_LEVEL] = {"at_once": self.limits.at_once}
+
     def _suggest_limits(self, at_once: int) -> dict[str, float]:
         suggested = suggest_limits(Capacity.read(), at_once=at_once)
         if self.limits.at_once:  # the default follows that

@@ -82,6 +82,7 @@ class RunnerSteps:
             return
         programs.offer_fallbacks(plan, options.fallback, data=self.settings.data, dialog=self.dialog)
         programs.protect_subscriptions(plan, data=self.settings.data, dialog=self.dialog)
+        programs.offer_budgets(plan, data=self.settings.data, dialog=self.dialog)
         self._plan_sandbox()
         registries.offer_logins(plan, options.registry_login, dialog=self.dialog)
         personal.offer_files(plan, options.personal_files, dialog=self.dialog)

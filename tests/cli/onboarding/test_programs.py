@@ -7,8 +7,11 @@ from unittest.mock import Mock
 
 import pytest
 
+from postroom.core.settings import Runner, Settings
+from postroom.detect.model import Budget
 from postroom.forges.model import Location
-from postroom.onboarding import programs
+from postroom.onboarding import agent_offer, programs
+from postroom.onboarding.limits import describe_limits
 from postroom.onboarding.plan import Plan
 from processes import serve
 
@@ -67,6 +70,37 @@ def test_a_person_decides(subscriber, tmp_path, monkeypatch, answer):
     programs.offer_reviewer(plan, None, dialog=dialog)
     assert plan.planned_runner.reviewer == ("claude" if answer else "")
     assert plan.planned_runner.review_budget_usd == (5 if answer else None)
+
+
+@pytest.mark.parametrize(
+    ("has_subscription", "answer", "budget_usd"), [(True, True, 10), (True, False, None), (False, False, 10)]
+)
+def test_a_subscriber_is_asked_about_budgets(subscriber, tmp_path, monkeypatch, has_subscription, answer, budget_usd):
+    for name in [name for name in os.environ if name.startswith(("ANTHROPIC_", "CLAUDE_"))]:
+        monkeypatch.delenv(name)
+    monkeypatch.setenv("HOME", str(tmp_path))
+    if not has_subscription:
+        (tmp_path / ".claude.json").unlink()
+    dialog = Mock(may_ask=True, confirm=Mock(return_value=answer))
+    location = Location(kind="github", url="https://github.com", repository="acme/shop")
+    plan = Plan(file=tmp_path / "postroom.toml", data=tmp_path, location=location)
+    plan.tables["runner"] = {"name": "fixer", "queues": ["a"], "program": "claude", "repository": str(tmp_path)}
+    plan.plan_limits(Settings(data=tmp_path, config=plan.file))
+    programs.offer_budgets(plan, data=tmp_path, dialog=dialog)
+    assert dialog.confirm.called == has_subscription
+    assert plan.tables[""].get("issue_budget_usd") == budget_usd
+    assert plan.tables[""]["at_once"] == 1
+    assert ("at list prices" in describe_limits(plan.limits)) == bool(budget_usd)
+
+
+@pytest.mark.parametrize("are_checks_proved", [True, False])
+def test_enter_pays_for_a_search_for_checks_but_not_for_a_preview(tmp_path, monkeypatch, are_checks_proved):
+    monkeypatch.setattr(agent_offer, "summary", Mock(describe_problems=Mock(return_value=[])))
+    outcome = Mock(is_complete=are_checks_proved, preview_gap="")
+    settings = Runner(name="fixer", queues=["a"], program="agent", repository=tmp_path)
+    dialog = Mock(confirm=lambda question, default: default)
+    agrees = agent_offer.offer(outcome, runner=settings, budget=Budget(), is_agreed=False, data=tmp_path, dialog=dialog)
+    assert agrees != are_checks_proved
 
 
 def test_doctor_and_the_service_notice_a_key_that_replaces_the_subscription(init, subscriber, tmp_path):
