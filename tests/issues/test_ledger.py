@@ -1,6 +1,7 @@
 """Who hears of a pull request, how many are open, and what the list of issues says."""
 
 import sys
+import time
 from types import SimpleNamespace
 from urllib.parse import quote
 
@@ -15,10 +16,15 @@ from postroom.cli.agent import draw_agents
 from postroom.core.db import connect
 from postroom.core.db.copy import open_side
 from postroom.core.db.schema import VERSIONS, load_migrations
+from postroom.core.money import cost_of
 from postroom.errors import Forbidden, Invalid, NotFound
 from postroom.issues.effects import DAEMON
+from postroom.issues.ledger.model import Round
 from postroom.issues.ledger.service import Board
+from postroom.runners.gates.service import Gates
+from postroom.runners.store import RunStore
 from postroom.verify.evidence.model import Finding
+from processes import until
 
 
 @on_sqlite
@@ -64,6 +70,69 @@ async def test_further_issues_wait_for_a_merge_and_the_totals_outlive_the_todos(
     assert issue["title"] == "Fix the cart"
     assert issue["evidence"][1]["kind"] == "base_passes"
     assert len(issue["rounds"]) == 1
+
+
+@pytest.mark.parametrize("has_replies", [True, False])
+async def test_a_cancelled_runs_cost_is_the_same_everywhere(talk, hosted, post, anna, launcher, has_replies):
+    launcher.reported = {"cost_usd": 0.25, "unreported_usd": 0.5}
+    await talk.begin(talk.gated())
+    if not has_replies:
+        del talk.settings["respond_to"]
+        await talk.change(replies=False)
+    file = post.settings.config
+    file.write_text(f"daily_budget_usd = 14\nissue_budget_usd = 10\n{file.read_text()}")
+    await post.let_pass(0)
+    async with talk.during_run():
+        [todo] = await talk.todos()
+        await anna.request("POST", f"/v1/todos/{todo.id}/cancel")
+    await until(lambda: not any(talk.data.glob("runs/*.json")))
+
+    page = await anna.request("GET", "/v1/issues")
+    issue = await anna.request("GET", f"/v1/issues/{quote(page['issues'][0]['name'])}")
+    [run] = await anna.request("GET", "/v1/runs")
+    [day] = await anna.request("GET", "/v1/runners/costs")
+    for record in (run, day, *day["programs"], issue, *issue["rounds"], *page["issues"], *page["totals"]):
+        assert cost_of(record) == "$0.25 + $0.50 estimated"
+    assert (issue["left_usd"], day["left_usd"]) == (9.25, 13.25)
+
+    transport = httpx2.AsyncHTTPTransport(uds=str(post.settings.socket), verify=False)
+    async with httpx2.AsyncClient(transport=transport, base_url="http://postroom.localhost:7373") as browser:
+        await browser.get((await anna.request("POST", "/v1/links"))["url"])
+        remainders = {"/runs": "$13.25 left", f"/issues/{quote(issue['name'])}": "$9.25 of $10.00 left"}
+        for path in (*remainders, "/issues", f"/runs/{run['id']}", f"/todos/{todo.id}"):
+            text = (await browser.get(path)).text
+            assert "$0.25 + $0.50 estimated" in text
+            assert remainders.get(path, "") in text
+
+
+async def test_the_killed_turns_of_release_0_7_still_count(database_url):
+    now = int(time.time() * 1000)
+    with open_side(database_url) as old:
+        old.connection.execute(VERSIONS)
+        for number, sql in load_migrations(old.dialect, old.marks).items():
+            if number <= 40:
+                old.connection.execute(sql)
+        old.connection.execute(f"""
+            insert into queues (name) values ('fixes');
+            insert into todos (id, queue, title, kind, priority, max_attempts, created_at, updated_at, created_by)
+            values ('td_1', 'fixes', 'Fix it', 'task', 0, 5, 0, 0, 'anna');
+            insert into runs (id, runner, agent, todo_id, lease_id, subject, program, started_at, ended_at, cost_usd,
+                              unreported_usd)
+            values ('run_1', 'fixer', 'fixer', 'td_1', 'ls_1', 's', '/opt/claude/bin/claude', 0, {now}, 0.75, 9),
+                   ('run_2', 'fixer', 'fixer', 'td_1', 'ls_2', 's', 'opencode', 0, {now}, null, 0.125);
+            insert into program_costs values ('fixer', {now // 86_400_000}, 'claude', 1, 0, 1, 0, 0, 0, 0.75);
+            insert into ledger_rounds values ('td_1', 's', '', '', 'claude', 2, 0, null, null, null, '[]', 0, '{{}}');
+        """)
+    db = await connect(database_url)
+    try:
+        [day] = await RunStore(db).costs(2)
+        budget = await Gates(db).read_budget("s", 10)
+        [row] = await db.run("ledger.rounds", subjects=["s"])
+    finally:
+        await db.close()
+    assert [(share.program, share.unreported_usd) for share in day.programs] == [("claude", 9), ("opencode", 0.125)]
+    assert budget.left_usd == 0.125
+    assert cost_of(vars(Round(*row))) == "$0.75 + $9.12 estimated"
 
 
 @on_sqlite

@@ -79,7 +79,7 @@ def test_permissions_follow_the_arguments(command, description):
             "-s read-only --yolo -m a --full-auto",
             "exec --dangerously-bypass-approvals-and-sandbox -m a --json",
         ),
-        ("opencode", "--auto", "ERROR --auto"),
+        ("opencode", "--auto", "Postroom --auto"),
     ],
 )
 def test_in_the_sandbox_no_mode_in_the_arguments_restricts_the_program(name, arguments, kept):

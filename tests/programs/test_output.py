@@ -72,7 +72,8 @@ def test_claude_cost_without_the_per_result_field(total_tokens, total_cost):
 
 
 def test_a_killed_claude_still_has_tokens():
-    assert parse("claude", recorded("claude", "success")[:-1]).usage == Usage(input_tokens=2, output_tokens=2)
+    usage = parse("claude", recorded("claude", "success")[:-1]).usage
+    assert usage == Usage(input_tokens=2, output_tokens=2, unreported_usd=pytest.approx(1.1 * 4.8e-05))
 
 
 @known_programs

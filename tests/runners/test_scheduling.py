@@ -113,6 +113,8 @@ async def test_costs_add_up_and_limits_hold_until_their_period_ends(rig, limit):
     await rig.boss.request("POST", f"/v1/runs/{run.id}", {"outcome": "done", "cost_usd": 0.25})  # a repeated report
     [day] = await rig.boss.request("GET", "/v1/runners/costs")
     assert (day["runs"], day["input_tokens"], day["output_tokens"], day["cost_usd"]) == (1, 100, 10, 0.25)
+    [setting] = limit
+    assert any(setting in problem["why"] for problem in await rig.problems())
     with pytest.raises(Conflict, match="stays paused"):
         await rig.runners.resume("fixer")
     assert (await rig.boss.get(second))["state"] == "pending"

@@ -1,6 +1,7 @@
 """The limits that all runners of a machine share, and an issue's budget."""
 
 import asyncio
+import time
 from itertools import pairwise
 
 import pytest
@@ -10,6 +11,7 @@ from patience import PATIENCE_S
 from postroom.core.settings import Runner
 from postroom.runners.configuration.budget import Balance
 from postroom.runners.configuration.limits import Capacity, MachineLimits
+from postroom.runners.model import Progress
 from postroom.runners.store import RunStore
 from postroom.server.app import create_app
 from postroom.server.collaborators import Collaborators
@@ -18,7 +20,8 @@ from runners.rig import emit, say
 from runners.support import kill_supervisor
 
 WORK = "echo $POSTROOM_RUN >> cart"
-ANSWERED = emit(type="assistant", message={"id": "a", "usage": {"input_tokens": 9}})
+ANSWERED = emit(type="assistant", message={"id": "a", "usage": {"input_tokens": 250_000}})
+"""A request for $1, which is estimated at $1.10."""
 AT_USAGE_LIMIT = emit(type="system", subtype="api_retry", error_status=429, error="rate_limit")
 
 
@@ -65,7 +68,10 @@ async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
     await rig.configure(WORK + say("Done"), acts_as="claude", check="test $(wc -l < cart) = 3")
     todo, run = await rig.finish()
     assert run.changed
-    assert "has spent $0.50" in await question_of(rig, todo.id)
+    question = await question_of(rig, todo.id)
+    assert "the work on `Fix it` at its budget of $0.50" in question
+    assert "has used $0.50, at list prices" in question
+    assert "After one run, its changes are saved, and fail the checks." in question
     assert "--max-budget-usd 0.500000" in rig.prompts[0]
     assert "--max-budget-usd 0.250000" in rig.prompts[1]
 
@@ -105,26 +111,59 @@ async def test_no_retry_gets_around_a_budget(rig, script):
     assert len(rig.prompts) == 1
 
 
-async def test_a_turn_without_a_cost_counts_as_all_that_it_was_allowed(rig):
+async def test_a_run_that_is_killed_again_and_again_reaches_its_budget(rig):
     rig.top_level = {"issue_budget_usd": 2, "daily_budget_usd": 3}
-    await rig.configure(WORK + ANSWERED, acts_as="claude")
-    todo, _ = await rig.finish()
-    await rig.boss.request("POST", f"/v1/todos/{todo.id}/run-now")
-    assert "counts as the $2.00" in await question_of(rig, todo.id)
+    await rig.configure(f"{WORK}{ANSWERED}kill -9 $$", acts_as="claude")
+    id = await rig.create()
+    for number in (1, 2):
+        await rig.finish(id, number)
+        await rig.boss.request("POST", f"/v1/todos/{id}/run-now")
+    assert "has used $2.00 estimated, at list prices" in await question_of(rig, id)
+    assert "--max-budget-usd 0.900000" in rig.prompts[1]
+    [day] = await rig.runners.list_costs()
+    assert (day.cost_usd, day.unreported_usd, day.shared_budget_usd, day.left_usd) == (None, 2, 3, 1)
     await rig.finish()
-    assert "--max-budget-usd 1.000000" in rig.prompts[1]
+    assert "--max-budget-usd 1.000000" in rig.prompts[2]
+
+
+@on_sqlite
+async def test_a_runners_own_budget_counts_estimates(rig):
+    await rig.configure(f"{WORK}{ANSWERED}kill -9 $$", acts_as="claude", daily_budget_usd=1)
+    await rig.finish()
+    [problem] = [problem for problem in await rig.problems() if "paused" in problem["what"]]
+    assert "(daily_budget_usd)" in problem["why"]
+
+
+async def test_only_a_better_informed_report_lowers_an_estimate(rig):
+    await rig.post.let_pass(86_400 - time.time() % 86_400 + 60)  # far from the next midnight
+    await rig.configure("hold")
+    await rig.create()
+    await until((rig.folder / "token").exists)
+    [run] = await rig.runners.list_runs()
+    store = RunStore(rig.runners.db)
+
+    async def costs_after(**observed):
+        await store.observe(run.id, Progress(**observed))
+        return [(day.cost_usd, day.unreported_usd) for day in await rig.runners.list_costs()]
+
+    assert await costs_after(input_tokens=10, unreported_usd=0.1) == [(None, 0.1)]
+    assert await costs_after(input_tokens=30, unreported_usd=0.3) == [(None, 0.3)]
+    assert await costs_after(input_tokens=10, unreported_usd=0.1) == [(None, 0.3)]
+    assert await costs_after() == [(None, 0.3)]
+    await rig.post.let_pass(86_400)
+    assert await costs_after(input_tokens=30, cost_usd=0.25, unreported_usd=0) == [(0.25, None), (None, None)]
 
 
 @on_sqlite
 @pytest.mark.journey
 async def test_a_killed_supervisor_renews_no_budget(rig):
     rig.top_level = {"issue_budget_usd": 10}
-    await rig.configure("hold", acts_as="claude", arguments=["--max-budget-usd=3"])
+    await rig.configure(ANSWERED + "hold", acts_as="claude", arguments=["--max-budget-usd=3"])
     id = await rig.create()
-    async with await rig.held():
-        kill_supervisor(rig.folder)
+    await until(lambda: list(rig.folder.glob("runs/*.usage")))
+    kill_supervisor(rig.folder)
     todo, run = await rig.finish(id)
-    assert run.unreported_usd == 3
+    assert run.unreported_usd == 1.1
     assert todo.reason
 
 

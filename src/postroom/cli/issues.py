@@ -10,7 +10,7 @@ from postroom.cli import output
 from postroom.cli.command import Group
 from postroom.cli.first_steps import advising_init
 from postroom.cli.output import Column, short
-from postroom.core.money import dollars
+from postroom.core.money import cost_of, dollars
 from postroom.core.request import call
 from postroom.verify.evidence.model import Finding, fails_check
 from postroom.verify.reporting.summary import Summary
@@ -22,7 +22,7 @@ ISSUES = [
     Column("PULL", lambda issue: issue["pull"] and issue["pull"]["number"], rank=1),
     Column("WARNINGS", lambda issue: sum(Finding(**each).level == "warning" for each in issue["evidence"]), rank=3),
     Column("ROUNDS", lambda issue: len(issue["rounds"]), rank=5),
-    Column("COST", lambda issue: dollars(issue["cost_usd"]), rank=4),
+    Column("COST", cost_of, rank=4),
     Column("TITLE", lambda issue: issue["title"], text=True),
 ]
 TOTALS = [
@@ -39,7 +39,7 @@ ROUNDS = [
     Column("TODO", lambda each: short(each["todo_id"])),
     Column("STATE", lambda each: each["state"]),
     Column("RUNS", lambda each: each["runs"], rank=1),
-    Column("COST", lambda each: dollars(each["cost_usd"]), rank=2),
+    Column("COST", cost_of, rank=2),
     Column("ROUND", lambda each: each["title"], text=True),
 ]
 
@@ -111,7 +111,8 @@ def _show(issue: dict[str, Any]) -> None:
         "to see it": issue["is_held"] and f"postroom todo show {issue['todo_id']}",
         "if it is fine": issue["is_held"] and shlex.join(["postroom", "issues", "release", issue["name"]]),
         "otherwise": issue["is_held"] and "ask the agent for a change, in a comment or with `postroom todo follow-up`",
-        "cost": dollars(issue["cost_usd"]),
+        "cost": cost_of(issue),
+        "budget": issue.get("budget_usd") and f"{dollars(issue['left_usd'])} of {dollars(issue['budget_usd'])} left",
     }
     parts = [output.details(f"{issue['name']} {issue['title']}", fields)]
     parts += [

@@ -17,7 +17,7 @@ from postroom.cli import output
 from postroom.cli.command import Group, Id, Name, remember
 from postroom.cli.issues import describe_check, describe_evidence
 from postroom.cli.output import Column, age, ago, short
-from postroom.core.money import dollars
+from postroom.core.money import cost_of, dollars
 from postroom.core.request import call
 from postroom.core.text import printable
 from postroom.errors import Conflict, NotFound, PostroomError, Unavailable
@@ -45,10 +45,10 @@ COSTS = [
     Column("DAY (UTC)", lambda cost: cost["day"]),
     Column("RUNNER", lambda cost: cost["runner"], text=True),
     Column("RUNS", lambda cost: cost["runs"], rank=1),
-    Column("INPUT", lambda cost: f"{cost['input_tokens']:,}"),
+    Column("INPUT", lambda cost: f"{cost['input_tokens']:,}", rank=1),
     Column("CACHED", lambda cost: f"{cost['cached_tokens']:,}", rank=2),
-    Column("OUTPUT", lambda cost: f"{cost['output_tokens']:,}"),
-    Column("COST", lambda cost: dollars(cost["cost_usd"])),
+    Column("OUTPUT", lambda cost: f"{cost['output_tokens']:,}", rank=1),
+    Column("COST", cost_of),
 ]
 OUTCOMES = [
     Column("PROGRAM", lambda cost: cost["program"]),
@@ -262,14 +262,19 @@ def start(todo: str) -> None:
 @click.option("--days", type=click.IntRange(1, 366), default=30, show_default=True, help="Days to include.")
 @click.option("--by-program", is_flag=True, help="One row for each program, with its done and failed runs.")
 def costs(days: int, by_program: bool = False) -> None:
-    """List tokens and cost by runner and UTC day, with the daily budget."""
+    """List tokens and cost by runner and UTC day, with the daily budget and what is left of it."""
     if by_program:
         days_listed = call("GET", "/v1/runners/costs", days=days)
         rows = [{"day": day["day"], "runner": day["runner"]} | each for day in days_listed for each in day["programs"]]
         output.table(rows, [*COSTS[:2], OUTCOMES[0], COSTS[2], *OUTCOMES[1:], *COSTS[3:]], "No runs in this period.")
         return
-    budgets = {each["runner"]: _describe_budget(each) for each in call("GET", "/v1/runners")}
-    columns = [*COSTS, Column("BUDGET", lambda cost: budgets.get(cost["runner"]))]
+    runners = {each["runner"]: each for each in call("GET", "/v1/runners")}
+    budget = Column("BUDGET", lambda cost: _describe_budget(cost, runners.get(cost["runner"], {})))
+    columns = [
+        *COSTS,
+        budget,
+        Column("LEFT", lambda cost: _join_amounts(cost.get("left_usd"), cost.get("left_tokens"))),
+    ]
     output.table(call("GET", "/v1/runners/costs", days=days), columns, "No runs in this period.")
 
 
@@ -346,7 +351,7 @@ def _describe_run(run: dict[str, Any]) -> str:
         "check": run["check_command"] and describe_check(run),
         "rounds": run["rounds"],
         "tokens": (run["input_tokens"] or run["output_tokens"]) and tokens,
-        "cost": dollars(run["cost_usd"]),
+        "cost": cost_of(run),
         "session": run["session"],
     }
     blocks = {"note": run["note"], "warnings": "\n".join(run["warnings"]), "check output": code and run["check_output"]}
@@ -360,6 +365,13 @@ def _describe_disk(runner: dict[str, Any]) -> str:
     return f"{runner['disk_bytes'] / 1e9:.2f} of {runner['disk_limit_bytes'] / 1e9:g} GB"
 
 
-def _describe_budget(runner: dict[str, Any]) -> str:
-    tokens = runner["daily_budget_tokens"]
-    return ", ".join(filter(None, [dollars(runner["daily_budget_usd"]), tokens and f"{tokens:,} tokens"]))
+def _describe_budget(cost: dict[str, Any], runner: dict[str, Any]) -> str:
+    budgets = [_join_amounts(runner.get("daily_budget_usd"), runner.get("daily_budget_tokens"))]
+    if shared_usd := cost.get("shared_budget_usd"):
+        budgets.append(f"{dollars(shared_usd)} shared")
+    return ", ".join(filter(None, budgets))
+
+
+def _join_amounts(usd: float | None, tokens: int | None) -> str:
+    amounts = [dollars(usd), "" if tokens is None else f"{tokens:,} tokens"]
+    return ", ".join(filter(None, amounts))

@@ -38,7 +38,7 @@ def inspect(runner: Runner) -> tuple[bool, str, str]:
         config = config_of(runner, settings.data.resolve(), private=[str(settings.config)])
         box = Sandbox(config=config.sandbox_config, variables=dict(os.environ), home=Path(home))
         arguments = [str(unlisted.getsockname()[1]), *(str(each.absolute()) for each in private)]
-        with box.enter(Area(Path(home)), Path(home)) as (prefix, variables, descriptors, _):
+        with box.enter(Area(Path(home)), Path(home)) as (prefix, variables, descriptors, *_):
             command = [*prefix, os.path.realpath(sys.executable), "-I", "-S", "-c", PROBE, *arguments]
             done = subprocess.run(
                 command, env=variables, pass_fds=descriptors, capture_output=True, text=True, timeout=PROBE_TIMEOUT_S

@@ -189,7 +189,7 @@ class _NeededKinds:
         if any(outlet.replies or outlet.responds for outlet in outlets):
             yield from get_args(Kind)
         elif any(outlet.publish for outlet in outlets):
-            yield "done"
+            yield from ("done", "dead", "cancelled")
 
     def __contains__(self, kind: object) -> bool:
         return any(kind == needed for needed in self)

@@ -52,7 +52,7 @@ class TrialAgent:
             message=result.last_message if program.is_known else result.note,
             failure="" if result.succeeded else turn.cutoff or result.note,
             session=result.session,
-            cost_usd=result.usage.cost_usd,
+            cost_usd=result.usage.total_usd or result.usage.cost_usd,
         )
 
     def _program(self) -> Program:

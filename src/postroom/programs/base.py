@@ -162,6 +162,14 @@ class Program(ABC):
             )
         return state if state.path else None
 
+    def find_own_folder(self, environment: Mapping[str, str]) -> Path | None:
+        """Return the folder with the program's login and conversations, outside the sandbox."""
+        if not self.login:
+            return None
+        if moved := environment.get(self.login.variable):
+            return Path(moved, self.login.subfolder)
+        return Path(environment.get("HOME") or Path.home(), self.login.folder)
+
     def _is_logged_in(self, logins: Path) -> bool:
         if not self.login:
             return False

@@ -4,13 +4,17 @@ import json
 import os
 import re
 import shlex
+import time
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import ClassVar
 
+from postroom.core.untrusted import UntrustedFolder
 from postroom.programs import claude_settings, mail
 from postroom.programs.arguments import option_value, without_options
 from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, Program
+from postroom.programs.claude_prices import list_price_usd
 from postroom.programs.claude_rules import describe_suggested, narrowest_rules, suggested_rules
 from postroom.programs.delivery import CALL_TIMEOUT_S
 from postroom.programs.events import Event, describe_call, describe_content
@@ -25,7 +29,7 @@ from postroom.programs.model import (
     TroubleKind,
     Usage,
 )
-from postroom.programs.parser import MAX_DENIALS, MAX_TAIL, Parser
+from postroom.programs.parser import ESTIMATE_MARGIN, MAX_DENIALS, MAX_TAIL, Parser, RequestTally
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder
 from postroom.programs.trouble import classify
 from postroom.sandbox.model import Invocation
@@ -38,15 +42,33 @@ LOGIN_RETRIES = 3
 class ClaudeParser(Parser):
     """Reads Claude Code's `stream-json` events."""
 
+    sessions_folder = "projects"
+
     def __init__(self, *, spent: Usage) -> None:
         super().__init__(spent=spent)
         self._reported = NO_USAGE
-        """The sum over the result events. Until one arrives, `usage` is estimated from the messages."""
-        self._message_id = ""
+        """The sum over the result events."""
+        self._unreported = RequestTally()
+        """The requests since the last of them."""
+        self._project = ""
         self._resets_at: float | None = None
         self._folder = ""
         self._explanations: dict[str, str] = {}
         """Why each denied call was denied, by the call's id."""
+
+    def find_session_files(self, folder: UntrustedFolder) -> Iterator[tuple[str, os.stat_result]]:
+        """Yield the conversation, and those of its subagents from the folder of the same name."""
+        projects = [self._project] if self._project else folder.entries("")
+        for path, status in folder.stat_all(f"{project}/{self.session}.jsonl" for project in projects).items():
+            if status.st_mtime >= self.counts_from:
+                self._project = os.path.dirname(path)
+                yield path, status
+            yield from folder.walk(path.removesuffix(".jsonl"))
+
+    def read_record(self, record: Event, path: str) -> None:
+        """Count an answer. Only here does it have its output tokens, since the event is printed before its end."""
+        if record["type"].text == "assistant":
+            self._count_request(record["message"])
 
     def _read_event(self, event: Event) -> bool:
         match event["type"].text, event["subtype"].text:
@@ -93,9 +115,20 @@ class ClaudeParser(Parser):
         self.trouble = None
         self._suspected = None
         self._message = text or self._message
-        if message["id"].text != self._message_id:  # each content block repeats its message's usage
-            self._message_id = message["id"].text
-            self.usage += _api_usage(message["usage"])
+        self._count_request(message)
+
+    def _count_request(self, message: Event) -> None:
+        estimate_usd = ESTIMATE_MARGIN * list_price_usd(message["model"].text, message["usage"])
+        usage = replace(_api_usage(message["usage"]), unreported_usd=estimate_usd or None)
+        self._unreported.observe(message["id"].text, usage)
+        self._update_usage()
+
+    def _update_usage(self) -> None:
+        unreported = self._unreported.total
+        left_usd = max(0, self.budget_usd - self._reported.total_usd)
+        if unreported.total_usd > left_usd:
+            unreported = replace(unreported, unreported_usd=left_usd)
+        self.usage = self._reported + unreported
 
     def _read_result(self, event: Event) -> None:
         self._turn_ended = event["is_error"].value is False
@@ -105,8 +138,12 @@ class ClaudeParser(Parser):
             errors = "\n".join(error.text for error in event["errors"].items)
             self._error = event["result"].text or errors or event["subtype"].text
             self.trouble = self._suspected
-        self._reported += self._result_usage(event)
-        self.usage = self._reported
+        reported = self._result_usage(event)
+        self._reported += reported
+        if reported.input_tokens or reported.cost_usd:  # after a crash, the result has only zeros
+            self._unreported = RequestTally()
+            self.counts_from = time.time()
+        self._update_usage()
         for denied in event["permission_denials"].items:
             explanation = self._explanations.get(denied["tool_use_id"].text, "")
             for denial in narrowest_rules(denied, explanation=explanation, workspace=self._folder):

@@ -6,7 +6,8 @@ import re
 import shlex
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import datetime
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from pathlib import Path
 
@@ -17,7 +18,7 @@ from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, MCP_VARIABL
 from postroom.programs.delivery import CALL_TIMEOUT_S, START_TIMEOUT_S
 from postroom.programs.events import Event, describe_arguments, describe_content
 from postroom.programs.model import Account, EntryKind, Login, TranscriptEntry, Usage
-from postroom.programs.parser import Parser
+from postroom.programs.parser import Parser, RequestTally
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder, placeholder
 from postroom.programs.trouble import classify
 from postroom.sandbox.model import Invocation
@@ -37,11 +38,32 @@ GIT_DIR = "{git_dir}"
 MAIL_ROOM = 200_000
 MAIL_HOOK_KEY = "/<session-flags>/config.toml:post_tool_use:0:0"
 """How Codex names the first such hook on its command line."""
+_TIME_IN_ID = re.compile(r"(0[0-9a-f]{7})-([0-9a-f]{4})-7")
 RESET_TIME = re.compile(r"[Tt]ry again at (?:(\w{3} \d+)\w\w, (\d{4}) )?(\d+:\d\d [AP]M)")
 
 
 class CodexParser(Parser):
     """Reads Codex's thread, turn and item events."""
+
+    sessions_folder = "sessions"
+
+    def __init__(self, *, spent: Usage) -> None:
+        super().__init__(spent=spent)
+        self._requests = RequestTally()
+
+    def find_session_files(self, folder: UntrustedFolder) -> Iterator[tuple[str, os.stat_result]]:
+        """Yield the files since the conversation began. Each subagent has its own, in the folder of its day."""
+        first_day = _first_possible_day(self.session or "")
+        return folder.walk(skip=lambda path: path < first_day[: len(path)])
+
+    def read_record(self, record: Event, path: str) -> None:
+        """Count a request. Codex prints its usage only if a turn completes, and then without its subagents."""
+        payload = record["payload"]
+        if record["type"].text == "token_usage_record" and payload["session_id"].text == self.session:
+            self._requests.observe(payload["response_id"].text, _usage(payload["usage"]))
+            self.usage = self.usage.at_least(self._requests.total)
+        elif payload["type"].text == "token_count" and path.endswith(f"{self.session}.jsonl"):
+            self._read_total(payload["info"]["total_token_usage"])  # for a version without the records above
 
     def _read_event(self, event: Event) -> bool:
         match event["type"].text:
@@ -64,7 +86,7 @@ class CodexParser(Parser):
                 self._session_lost |= "ran out of room in the model's context window" in self._error
             case "turn.completed":
                 self._turn_ended = True
-                self._read_usage(event["usage"])
+                self._read_total(event["usage"])
             case other:
                 return other == "turn.started"
         return True
@@ -74,13 +96,10 @@ class CodexParser(Parser):
             self._session_lost |= "thread/resume failed" in line
             self._suspected = classify(line) or self._suspected
 
-    def _read_usage(self, total: Event) -> None:
+    def _read_total(self, total: Event) -> None:
         """Subtract the earlier invocations, because Codex reports the total of the conversation."""
-        self.usage = Usage(
-            input_tokens=max(0, total["input_tokens"].count - self._spent.input_tokens),
-            cached_tokens=max(0, total["cached_input_tokens"].count - self._spent.cached_tokens),
-            output_tokens=max(0, total["output_tokens"].count - self._spent.output_tokens),
-        )
+        earlier = replace(self._spent, cost_usd=None, unreported_usd=None)  # those are a reviewer's
+        self.usage = self.usage.at_least(_usage(total) - earlier)
 
 
 class Codex(Program):
@@ -205,6 +224,23 @@ class Codex(Program):
             case "thread.started" | "turn.started" | "item.updated" | "turn.completed" | "turn.failed":
                 return []  # an error event precedes `turn.failed` with the same message
         return None
+
+
+def _usage(tokens: Event) -> Usage:
+    return Usage(
+        input_tokens=tokens["input_tokens"].count,
+        cached_tokens=tokens["cached_input_tokens"].count,
+        output_tokens=tokens["output_tokens"].count,
+    )
+
+
+def _first_possible_day(session: str) -> str:
+    """Return a day such as `2027/01/04` before which a conversation has no files, in any time zone."""
+    match = _TIME_IN_ID.match(session)  # a UUID of version 7 begins with the milliseconds since 1970
+    if not match:
+        return ""
+    began_at = datetime.fromtimestamp(int(match[1] + match[2], 16) / 1000, UTC)
+    return f"{began_at - timedelta(days=1):%Y/%m/%d}"
 
 
 def _find_git_dir(folder: Path, workspace: str | None) -> Path:

@@ -1,8 +1,12 @@
 """The values that program adapters return."""
 
-from collections.abc import Iterable
+import operator
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from enum import StrEnum
+from typing import Any
+
+from postroom.core.money import describe_cost
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -17,6 +21,8 @@ class Usage:
     """All output tokens, including reasoning."""
     cost_usd: float | None = None
     """None if the program reported no cost."""
+    unreported_usd: float | None = None
+    """An estimate for the requests whose cost the program has not reported."""
 
     @classmethod
     def total(cls, records: Iterable[object]) -> "Usage":
@@ -26,15 +32,36 @@ class Usage:
             usage += cls(**{name: getattr(record, name) for name in vars(NO_USAGE)})
         return usage
 
+    @property
+    def tokens(self) -> int:
+        return self.input_tokens + self.output_tokens
+
+    @property
+    def total_usd(self) -> float:
+        """What budgets count."""
+        return (self.cost_usd or 0) + (self.unreported_usd or 0)
+
+    def describe_cost(self) -> str:
+        return describe_cost(self.cost_usd, self.unreported_usd)
+
     def __add__(self, other: "Usage") -> "Usage":
-        """Return the sum, whose cost is None only if both costs are."""
-        costs = [cost for cost in (self.cost_usd, other.cost_usd) if cost is not None]
-        return Usage(
-            input_tokens=self.input_tokens + other.input_tokens,
-            cached_tokens=self.cached_tokens + other.cached_tokens,
-            output_tokens=self.output_tokens + other.output_tokens,
-            cost_usd=sum(costs) if costs else None,
-        )
+        return self._combine(other, operator.add)
+
+    def __sub__(self, other: "Usage") -> "Usage":
+        return self._combine(other, operator.sub)
+
+    def at_least(self, other: "Usage") -> "Usage":
+        """Return the higher value of each field."""
+        return self._combine(other, max)
+
+    def _combine(self, other: "Usage", combine: Callable[[Any, Any], Any]) -> "Usage":
+        """Combine each field. An amount stays None only if both are."""
+        values = {}
+        for name, own in vars(self).items():
+            others = getattr(other, name)
+            if own is not None or others is not None:
+                values[name] = combine(own or 0, others or 0)
+        return Usage(**values)
 
 
 NO_USAGE = Usage()

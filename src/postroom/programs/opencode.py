@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from postroom.programs import mail, opencode_settings
@@ -11,7 +12,7 @@ from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, MCP_VARIABL
 from postroom.programs.events import Event, describe_call
 from postroom.programs.model import Account, Denial, EntryKind, Login, TranscriptEntry, Trouble, TroubleKind, Usage
 from postroom.programs.opencode_settings import CONFIG
-from postroom.programs.parser import MAX_TAIL, Parser
+from postroom.programs.parser import ESTIMATE_MARGIN, MAX_TAIL, Parser
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder
 from postroom.programs.trouble import classify
 from postroom.sandbox.model import Invocation
@@ -26,6 +27,8 @@ SERVER_ERROR = re.compile(r'timestamp=\S+ level=ERROR \S+ message=failed ref=\S+
 """The log line with the cause of an error event that only says "Unexpected server error"."""
 EXHAUSTED = re.compile(r"usage.limit|quota|credit", re.IGNORECASE)
 MAX_RETRIES = 5
+FIRST_STEP_USD = 0.05
+"""Assumed until a step has a cost, so that a turn which is killed in its first tool call still counts."""
 
 
 class OpencodeParser(Parser):
@@ -34,11 +37,14 @@ class OpencodeParser(Parser):
     def __init__(self, *, spent: Usage) -> None:
         super().__init__(spent=spent)
         self._retries = 0
+        self._sessions_in_a_step: set[str] = set()
+        self._last_step_usd = FIRST_STEP_USD
 
     def _read_event(self, event: Event) -> bool:
         part = event["part"]
         match event["type"].text:
             case "step_start":
+                self._count_step(part, has_finished=False)
                 self._turn_ended = False
                 self._error = ""
                 self._retries = 0
@@ -48,7 +54,7 @@ class OpencodeParser(Parser):
                 self._message = part["text"].text or self._message
             case "step_finish":
                 self._turn_ended = part["reason"].text == "stop"
-                self.usage += _step_usage(part)
+                self._count_step(part, has_finished=True)
             case "error":
                 logged = self._error if event["error"]["data"]["ref"] else ""
                 self._turn_ended = False
@@ -56,7 +62,7 @@ class OpencodeParser(Parser):
                 self.trouble = classify(self._error)
                 self._suspected = self.trouble
             case "subagent_step":  # from Postroom's plugin
-                self.usage += _step_usage(part)
+                self._count_step(part, has_finished=part["type"].text != "step-start")
                 self._retries = 0
                 return True
             case "tool_use" | "reasoning":
@@ -65,6 +71,18 @@ class OpencodeParser(Parser):
                 return False
         self._set_session(event["sessionID"])
         return True
+
+    def _count_step(self, step: Event, *, has_finished: bool) -> None:
+        """A request is reported only when its tools have ended. Until then, assume the cost of the one before."""
+        if has_finished:
+            usage = _step_usage(step)
+            self.usage += usage
+            self._last_step_usd = usage.cost_usd or 0
+            self._sessions_in_a_step.discard(step["sessionID"].text)
+        else:
+            self._sessions_in_a_step.add(step["sessionID"].text)
+        estimate_usd = ESTIMATE_MARGIN * self._last_step_usd * len(self._sessions_in_a_step)
+        self.usage = replace(self.usage, unreported_usd=estimate_usd or None)
 
     def _read_plain(self, line: str) -> None:
         if rejected := REJECTED.match(line):
@@ -146,6 +164,8 @@ class Opencode(Program):
             command += ["--log-level", "ERROR"]
         if session:
             command += ["--session", session]
+        elif not option_value(self.arguments, "--title"):  # or it asks a model for one, and never reports that cost
+            command += ["--title", "Postroom"]
         if self.is_sandboxed and "--auto" not in self.arguments:
             command.append("--auto")
         command += self.arguments

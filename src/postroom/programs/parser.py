@@ -1,8 +1,14 @@
 """The part of parsing a program's output that all adapters share."""
 
+import math
+import os
 import re
+import time
+from collections.abc import Iterable
+from typing import ClassVar
 
 from postroom.core.exits import describe_exit
+from postroom.core.untrusted import UntrustedFolder
 from postroom.programs.events import Event
 from postroom.programs.model import NO_USAGE, Denial, ProgramResult, Trouble, Usage
 
@@ -10,12 +16,33 @@ ADVICE = "To allow it, extend the runner's settings by:"
 MAX_TAIL = 2000
 MAX_DENIALS = 10
 MAX_TARGET = 200
+MAX_REMEMBERED_REQUESTS = 10_000
+ESTIMATE_MARGIN = 1.1
+"""An estimate misses the request that was under way, and those that a program makes on the side."""
 COLOR = re.compile(r"\x1b\[[0-9;]*m")
 SESSION_ID = re.compile(r"\w[\w.-]{0,199}", re.ASCII)
 
 
+class RequestTally:
+    """Adds up requests to the model. Each may be seen several times, and counts with its highest values."""
+
+    def __init__(self) -> None:
+        self.total = NO_USAGE
+        self._seen: dict[str, Usage] = {}
+
+    def observe(self, id: str, usage: Usage) -> None:
+        earlier = self._seen.get(id, NO_USAGE)
+        self._seen[id] = earlier.at_least(usage)
+        self.total += self._seen[id] - earlier
+        if len(self._seen) > MAX_REMEMBERED_REQUESTS:
+            del self._seen[next(iter(self._seen))]
+
+
 class Parser:
     """Follows the stdout and stderr of one invocation, holding no more than a few lines in memory."""
+
+    sessions_folder: ClassVar[str] = ""
+    """Where the program's own folder has the files for `find_session_files`, if its output lacks some usage."""
 
     def __init__(self, *, spent: Usage) -> None:
         self.session: str | None = None
@@ -24,6 +51,10 @@ class Parser:
         """Set as soon as it is pointless to wait for the program."""
         self.usage = NO_USAGE
         """The usage of this invocation so far."""
+        self.budget_usd = math.inf
+        """The cost at which the program stops by itself, and so the most that an estimate can be."""
+        self.counts_from = time.time()
+        """Earlier records in the session's files are accounted for."""
         self.awaits_model = False
         """Whether the program is known to run no tool, so that only the model can keep it silent."""
         self._priced_tokens = 0
@@ -54,6 +85,13 @@ class Parser:
         line = COLOR.sub("", line).rstrip("\r\n")
         self._tail = f"{self._tail}\n{line[-MAX_TAIL:]}"[-MAX_TAIL:]
         self._read_plain(line[:MAX_TAIL])
+
+    def find_session_files(self, folder: UntrustedFolder) -> Iterable[tuple[str, os.stat_result]]:
+        """Return the path and status of the files that may record the session or its subagents."""
+        return ()
+
+    def read_record(self, record: Event, path: str) -> None:
+        """Update the usage from a new line in one of those files. It must never fall."""
 
     def finish(self, exit_code: int) -> ProgramResult:
         """Return the result after the program has exited or was killed."""

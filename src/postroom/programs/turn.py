@@ -3,9 +3,9 @@
 import copy
 import math
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from pathlib import Path
 from typing import NamedTuple
 
 from postroom.programs.arguments import option_value, without_options
@@ -13,6 +13,7 @@ from postroom.programs.base import Program
 from postroom.programs.interrupt import interrupt
 from postroom.programs.model import NO_USAGE, EntryKind, ProgramResult, Usage
 from postroom.programs.parser import Parser
+from postroom.programs.session_files import SessionFiles
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.model import CommandResult, ExecuteRequest, Invocation, Limits, Observer
 from postroom.sandbox.needs import NO_NEEDS, Needs
@@ -21,6 +22,7 @@ from postroom.sandbox.shell import Shell, describe_cutoff
 
 MAX_PROGRAM_OUTPUT = 64 * 1024 * 1024
 ROUNDING_USD = 1e-6
+SESSION_FILES_INTERVAL_S = 0.5
 MODEL_TIMEOUT_S = 120.0
 """At the time limit, a model that has been silent for so long is to blame."""
 
@@ -47,8 +49,6 @@ class TurnRequest:
     needs: Needs = NO_NEEDS
     begin_prepare: Callable[[], Callable[[], None]] | None = None
     """As in `ExecuteRequest`."""
-    add_unreported: Callable[[float], None] = lambda _: None
-    """Gets the budget of a program that reports its cost only at the end, and the negative amount once it has."""
 
 
 class Turn(NamedTuple):
@@ -92,9 +92,12 @@ def take_turn(
     def build(variables: dict[str, str]) -> Invocation:
         invocation = program.invocation(environment={**variables, **request.variables}, session=request.session)
         observer.arguments = invocation.command[1:]
+        if not shell.isolation.has_own_home and (folder := program.find_own_folder(invocation.environment)):
+            observer.attach_state_folder(folder.resolve())
         return invocation
 
     parser = program.parser(spent=request.spent)
+    parser.budget_usd = budget_usd
     observer = _TurnObserver(program, parser, on_output=on_output, must_end=lambda: is_spent() or must_end())
     limits = Limits(
         time_s=request.time_limit_s - request.elapsed_s,
@@ -111,8 +114,10 @@ def take_turn(
         begin_prepare=request.begin_prepare,
     )
     has_budget = bool(program.budget_option) and budget_usd < math.inf
-    with _counting_unreported(request, parser, budget_usd if has_budget else 0):
+    try:
         exit, _, obstacle = shell.execute(command, observer)
+    finally:
+        observer.read_session_files()
     result = parser.finish(exit.code)
     if obstacle or exit.excess:  # neither the program's account nor its model is to blame
         result = replace(result, trouble=None, session_lost=False, session=result.session or request.session)
@@ -133,17 +138,6 @@ def take_turn(
         is_over_budget=is_over_budget,
         is_final=may_have_run_out and own_budget_usd <= request.budget_usd,
     )
-
-
-@contextmanager
-def _counting_unreported(request: TurnRequest, parser: Parser, budget_usd: float) -> Iterator[None]:
-    """Count a turn's whole budget as spent until its cost is known, since either process may be killed."""
-    request.add_unreported(budget_usd)
-    try:
-        yield
-    finally:
-        known_usd = (parser.usage.cost_usd or 0) if parser.owes_cost else budget_usd
-        request.add_unreported(-min(known_usd, budget_usd))
 
 
 def read_own_budget(program: Program) -> float:
@@ -187,8 +181,20 @@ class _TurnObserver(Observer):
         self._must_end = must_end
         self._has_answered = not program.is_known
         self._last_output_at = time.monotonic()
+        self._session_files: SessionFiles | None = None
+        self._next_read_at = 0.0
         self.unanswered_s: float | None = None
         self.arguments: Sequence[str] = ()
+
+    def attach_state_folder(self, folder: Path) -> None:
+        if self._parser.sessions_folder:
+            self._session_files = SessionFiles(folder / self._parser.sessions_folder, self._parser)
+
+    def read_session_files(self) -> None:
+        if self._session_files:
+            self._session_files.read()
+            self._on_output(self._parser)
+        self._next_read_at = time.monotonic() + SESSION_FILES_INTERVAL_S
 
     def receive(self, text: str) -> None:
         lines = text.removesuffix("\n").split("\n") if self._program.is_known else [text]
@@ -201,6 +207,8 @@ class _TurnObserver(Observer):
         self._on_output(self._parser)
 
     def must_end(self) -> bool:
+        if time.monotonic() > self._next_read_at:
+            self.read_session_files()
         # Measure while the program runs: once it is being terminated, it reports its killed tools as ended.
         if self._parser.awaits_model or not self._has_answered:
             self.unanswered_s = time.monotonic() - self._last_output_at

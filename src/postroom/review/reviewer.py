@@ -39,8 +39,6 @@ class Reviewer:
     program: Program
     budget: Budget
     usage: Usage = NO_USAGE
-    add_unreported: Callable[[float], None] = lambda _: None
-    """As in `TurnRequest`."""
     on_usage: Callable[[Usage], None] = lambda _: None
     """Gets the usage of the whole review so far, also during a turn."""
     _session: str | None = None
@@ -90,7 +88,7 @@ class Reviewer:
 
     @property
     def _has_budget(self) -> bool:
-        return (self.usage.cost_usd or 0) < self.budget.usd and self._elapsed_s < self.budget.minutes * 60
+        return self.usage.total_usd < self.budget.usd and self._elapsed_s < self.budget.minutes * 60
 
     def _ask(self, prompt: str, session: ReviewSession, recipe: Recipe) -> str:
         """Return the last message of a turn, or raise OSError or ValueError with the reason that there is none."""
@@ -100,11 +98,10 @@ class Reviewer:
             needs=recipe.needs if self.program.is_sandboxed else NO_NEEDS,
             time_limit_s=math.ceil(self.budget.minutes * 60),
             elapsed_s=self._elapsed_s,
-            budget_usd=self.budget.usd - (self.usage.cost_usd or 0),
+            budget_usd=self.budget.usd - self.usage.total_usd,
             session=self._session,
             spent=self.usage,
             variables={"POSTROOM_TOKEN": NO_TOKEN, **self.program.long_command_variables},
-            add_unreported=self.add_unreported,
         )
         started_at = time.monotonic()
         with session.serving():

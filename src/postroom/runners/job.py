@@ -15,6 +15,8 @@ Ending = Literal["done", "failed", "released", "asked"]
 ClaimState = Literal["claimed", "done", "lost"]
 TASK_FOLLOWS = "What follows comes from others."
 """In a prompt, the rules end before this."""
+MAX_COUNT = 10**12
+"""The daemon refuses a report with more tokens or dollars."""
 
 
 class Inherited(TypedDict):
@@ -363,6 +365,8 @@ class RunFiles:
         """Exists once a supervisor has started."""
         self.report = self.job.with_suffix(".report")
         """The report, until the daemon has it."""
+        self.usage = self.job.with_suffix(".usage")
+        """What the run has used so far, for the supervisor that replaces a killed one."""
         self.task = self.job.with_suffix(".task")
         """What the agent was told at first."""
         self.sections = self.job.with_suffix(".sections")
@@ -379,6 +383,9 @@ class RunFiles:
         self.log.touch()
         self.sections.write_text(" ".join(job.task.sections))
         write_atomically(self.job, json.dumps(asdict(job)), durable=True)
+
+    def write_usage(self, usage: dict[str, Any]) -> None:
+        write_atomically(self.usage, json.dumps(usage))
 
     def write_report(self, report: dict[str, Any]) -> None:
         write_atomically(self.report, json.dumps(report), durable=True)

@@ -12,7 +12,7 @@ from pydantic import Field
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
 from postroom.runners.configuration.gaps import Gap
-from postroom.runners.job import Review, section_key
+from postroom.runners.job import MAX_COUNT, Review, section_key
 from postroom.verify.evidence.model import Finding, fails_check
 
 Phase = Literal["prepare", "setup", "agent", "verify", "person", "check", "save", "evidence", "review"]
@@ -25,7 +25,7 @@ PlanRequest = Literal["own", "any"]
 """Whether a todo needs a plan of its own, or any approved plan of its subject will do."""
 TAKE = "take"
 """The claim key of a todo that a person has taken over, and the kind of one that was made for that."""
-Count = Annotated[int, Field(ge=0, le=10**12)]
+Count = Annotated[int, Field(ge=0, le=MAX_COUNT)]
 
 
 def read_findings(stored: str | Sequence[Finding]) -> Sequence[Finding]:
@@ -90,7 +90,7 @@ class Run:
     cached_tokens: int = 0
     output_tokens: int = 0
     cost_usd: float | None = None
-    """None if the program reports no cost."""
+    """What the program has reported, or None."""
     stopped_by: str | None = None
     refusals: Sequence[str] = ()
     """The tool calls that the agent was denied, and the hosts that the sandbox refused."""
@@ -113,7 +113,7 @@ class Run:
     budget_usd: float | None = None
     """What it may spend of its issue's budget and the day's. No other run gets that meanwhile."""
     unreported_usd: float | None = None
-    """The most that it has spent besides `cost_usd`, in turns that are running or were killed. Budgets count it."""
+    """An estimate of what it has spent besides `cost_usd`, in turns that are running or were cut off."""
     review: Annotated[Review | None, Field(exclude=True)] = None
     """Lets a later run go on from this one's review, even if this one was interrupted."""
     title: str = ""
@@ -233,6 +233,7 @@ class ProgramCost:
     cached_tokens: int
     output_tokens: int
     cost_usd: float | None
+    unreported_usd: float | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -247,6 +248,13 @@ class DailyCost:
     output_tokens: int
     cost_usd: float | None
     programs: Sequence[ProgramCost] = ()
+    unreported_usd: float | None = None
+    """An estimate of what it has spent besides `cost_usd`. Budgets count both."""
+    shared_budget_usd: float | None = None
+    """The top-level `daily_budget_usd`. This and the following fields are only set for today."""
+    left_usd: float | None = None
+    """What is left of that budget, or of the runner's own if that is less."""
+    left_tokens: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -353,8 +361,8 @@ class Progress(Input):
     input_tokens: Count = 0
     cached_tokens: Count = 0
     output_tokens: Count = 0
-    cost_usd: Annotated[float, Field(ge=0, le=10**12)] | None = None
-    unreported_usd: Annotated[float, Field(ge=0, le=10**12)] | None = None
+    cost_usd: Annotated[float, Field(ge=0, le=MAX_COUNT)] | None = None
+    unreported_usd: Annotated[float, Field(ge=0, le=MAX_COUNT)] | None = None
 
 
 class TakeRequest(Input):

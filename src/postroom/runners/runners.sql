@@ -21,7 +21,7 @@ set phase = :phase, session = coalesce(:session, session), summary = :summary, b
     check_command = coalesce(:check_command, check_command),
     check_exit_code = :check_exit_code, check_output = coalesce(:check_output, check_output), warnings = :warnings,
     rounds = :rounds, input_tokens = :input_tokens, cached_tokens = :cached_tokens, output_tokens = :output_tokens,
-    cost_usd = :cost_usd, unreported_usd = coalesce(:unreported_usd, unreported_usd),
+    cost_usd = :cost_usd, unreported_usd = :unreported_usd,
     refusals = :refusals, evidence = :evidence, review = coalesce(:review, review)
 where id = :id;
 
@@ -134,6 +134,15 @@ set runs = program_costs.runs + excluded.runs, done = program_costs.done + exclu
     output_tokens = program_costs.output_tokens + excluded.output_tokens,
     cost_usd = coalesce(program_costs.cost_usd + excluded.cost_usd, program_costs.cost_usd, excluded.cost_usd);
 
+-- name: add_estimate
+-- It counts for the day on which its run began, so that a report after midnight takes it back from the same day.
+update program_costs
+set unreported_usd = nullif(round(cast(coalesce(unreported_usd, 0) + :unreported_usd as numeric), 6), 0)
+where runner = :runner and day = :day and program = :program;
+
+-- name: today
+select {now} / 86400000;
+
 -- name: costs
 select * from program_costs
 where day > {now} / 86400000 - :days
@@ -149,18 +158,20 @@ select 1;
 update runs set budget_usd = :budget_usd
 where id = :id;
 
+-- fragment: total_usd
+(coalesce(cost_usd, 0) + coalesce(unreported_usd, 0));
+
 -- name: balance
 -- What is spent today, what unfinished runs may still spend, and the end of the day.
-select (select coalesce(sum(cost_usd), 0) from program_costs where runner {in runners} and day = {now} / 86400000)
-       + (select coalesce(sum(case when runner {in runners} then unreported_usd end), 0) from runs
-          where unreported_usd > 0 and ended_at >= {now} / 86400000 * 86400000),
-       (select coalesce(sum(case when runner {in runners} then budget_usd - coalesce(cost_usd, 0) end), 0) from runs
-        where ended_at is null and budget_usd > coalesce(cost_usd, 0)),
+select (select coalesce(sum({runners.total_usd}), 0) from program_costs
+        where runner {in runners} and day = {now} / 86400000),
+       (select coalesce(sum(case when runner {in runners} then budget_usd - {runners.total_usd} end), 0) from runs
+        where ended_at is null and budget_usd > {runners.total_usd}),
        ({now} / 86400000 + 1) * 86400000;
 
 -- name: total_costs
 select runner, cast(sum(runs) as bigint), cast(sum(input_tokens) as bigint), cast(sum(cached_tokens) as bigint),
-       cast(sum(output_tokens) as bigint), coalesce(sum(cost_usd), 0)
+       cast(sum(output_tokens) as bigint), coalesce(sum(cost_usd), 0), coalesce(sum(unreported_usd), 0)
 from program_costs
 group by runner;
 
@@ -207,17 +218,20 @@ limit :limit;
 select holder, cause, reason, started_at, ends_at from runner_pauses
 where ends_at > {now}
 union all
-select runner, 'rate_limit', 'it had all its runs for this hour', max(started_at), min(started_at) + 3600000
+select runner, 'rate_limit', 'it had all its runs for this hour (runs_an_hour = ' || runs_an_hour || ')', max(started_at), min(started_at) + 3600000
 from {rows: name text, runs_an_hour bigint}
 join runs on runner = name and started_at > {now} - 3600000 and taken_by is null
 group by runner, runs_an_hour
 having count(*) >= runs_an_hour
 union all
-select runner, 'budget', 'its daily budget is used up', null, (day + 1) * 86400000
+select runner, 'budget',
+       'its daily budget is used up (daily_budget_'
+         || case when sum({runners.total_usd}) >= daily_budget_usd then 'usd' else 'tokens' end || ')',
+       null, (day + 1) * 86400000
 from {rows: name text, daily_budget_usd float, daily_budget_tokens bigint}
 join program_costs on runner = name and day = {now} / 86400000
 group by runner, day, daily_budget_usd, daily_budget_tokens
-having sum(cost_usd) >= daily_budget_usd or sum(input_tokens + output_tokens) >= daily_budget_tokens
+having sum({runners.total_usd}) >= daily_budget_usd or sum(input_tokens + output_tokens) >= daily_budget_tokens
 order by 5;
 
 -- name: queues_with_work

@@ -22,6 +22,7 @@ from postroom.runners.active.steering import Steering
 from postroom.runners.active.takes import Takes
 from postroom.runners.configuration.limits import NO_LIMITS, MachineLimits
 from postroom.runners.fleet import Fleet
+from postroom.runners.gates.model import IssueBudget
 from postroom.runners.gates.service import Gates
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import Launcher
@@ -33,10 +34,12 @@ from postroom.runners.rechecks.rechecking import Rechecker
 from postroom.runners.rechecks.reproving import Reprover
 from postroom.runners.scheduling.lost_mail import LostMail
 from postroom.runners.scheduling.scheduler import Scheduler
+from postroom.runners.status.costs import list_costs
 from postroom.runners.status.logs import RunLog, missing_log
 from postroom.runners.status.obstacles import Obstacles
 from postroom.runners.status.views import for_reader, summary_of, view_of
 from postroom.runners.status.visibility import Visibility
+from postroom.runners.store import UsageHook
 from postroom.runners.timeline import TimedStep, read_steps
 from postroom.runners.workspaces import disk
 from postroom.runners.workspaces.leaks import Search
@@ -62,6 +65,7 @@ class Runners:
         machines: Machines,
         list_reserved: Callable[[], Awaitable[list[str]]],
         before_start: StartHook | None = None,
+        on_usage: UsageHook | None = None,
     ) -> None:
         self.db = blocking.db
         self.data = settings.data.resolve()
@@ -85,6 +89,7 @@ class Runners:
         self._scheduler.secrets.learn({"database": settings.database, "token": settings.token_file.read_text()})
         self._scheduler.secrets.files.add(str(settings.config.absolute()))
         self._store = self._scheduler.store
+        self._store.on_usage = on_usage
         self._blocking = blocking
         self._file = settings.config
         self._secrets = RunSecrets(self._scheduler)
@@ -173,7 +178,12 @@ class Runners:
 
     async def list_costs(self, days: int = 30) -> list[DailyCost]:
         """Return the totals by runner and UTC day, newest first."""
-        return await self._store.costs(days)
+        return await list_costs(self._store, self._scheduler.fleet, days)
+
+    async def read_issue_budget(self, subject: str) -> IssueBudget | None:
+        """Return the state of a subject's budget, if the settings have one."""
+        limit_usd = self._scheduler.fleet.limits.issue_budget_usd
+        return await self.gates.read_budget(subject, limit_usd) if limit_usd else None
 
     async def list_runs(
         self,

@@ -1,7 +1,8 @@
 """Runs, their tokens, pauses and costs in the database."""
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Awaitable, Callable, Collection
+from dataclasses import replace
 from datetime import date, timedelta
 from itertools import takewhile
 
@@ -25,8 +26,9 @@ BASE_PAUSE_MS = 30 * 86_400_000
 MAX_FAILURES = 3
 """On how many subjects runs must fail in a row. Failures on fewer say more about those than about the runner."""
 RECENT_RUNS = 100
-_TOKENS = ("input_tokens", "cached_tokens", "output_tokens")
+DAY_MS = 86_400_000
 _LIMITS = {"name", "runs_an_hour", "daily_budget_usd", "daily_budget_tokens"}
+UsageHook = Callable[[Transaction, str], Awaitable[None]]
 
 
 class RunStore:
@@ -34,6 +36,8 @@ class RunStore:
 
     def __init__(self, db: Database) -> None:
         self.db = db
+        self.on_usage: UsageHook | None = None
+        """Gets the id of a todo whose usage has changed, in the same transaction."""
 
     async def start(
         self,
@@ -101,7 +105,9 @@ class RunStore:
         async def observe(tx: Transaction) -> None:
             for row in await tx.run("runners.lock", id=id):
                 run = Run(*row)
-                await _store_progress(tx, run, progress)
+                has_spent = await _store_progress(tx, run, progress)
+                if has_spent and self.on_usage:
+                    await self.on_usage(tx, run.todo_id)
                 if pause:
                     await _pause(tx, run.runner, pause)
 
@@ -186,10 +192,15 @@ class RunStore:
             for runner, cause, reason, started_at, ends_at in await self.db.run("runners.pauses", rows=limits)
         }
         if budget and (balance := await budget.read(self.db)).is_used_up:
-            reason = "the daily budget of all runners is used up"
+            reason = "the daily budget of all runners is used up (the top-level daily_budget_usd)"
             pause = Pause(cause="budget", reason=reason, started_at=None, ends_at=balance.ends_at)
             pauses |= dict.fromkeys(budget.runners, pause)
         return pauses
+
+    async def today(self) -> date:
+        """Return the UTC day by the database's clock."""
+        [(day,)] = await self.db.run("runners.today")
+        return _date_of(day)
 
     async def costs(self, days: int) -> list[DailyCost]:
         """Return the totals of the last days by runner, each with its programs' shares."""
@@ -200,7 +211,7 @@ class RunStore:
         return [
             DailyCost(
                 runner=runner,
-                day=date(1970, 1, 1) + timedelta(days=day),
+                day=_date_of(day),
                 runs=sum(program.runs for program in programs),
                 programs=programs,
                 **vars(Usage.total(programs)),
@@ -226,23 +237,42 @@ class RunStore:
         await self.db.run("runners.resume", holders=holders, kept=kept)
 
 
-async def _store_progress(tx: Transaction, run: Run, progress: Progress) -> None:
-    """Update a locked run and today's totals. Its counts and its cost never decrease."""
-    values = progress.model_dump(include=set(Progress.model_fields))
-    for key in (*_TOKENS, "rounds"):
-        values[key] = max(values[key], getattr(run, key))
-    costs = [cost for cost in (progress.cost_usd, run.cost_usd) if cost is not None]
-    values["cost_usd"] = max(costs, default=None)
+def _date_of(day: int) -> date:
+    return date(1970, 1, 1) + timedelta(days=day)
+
+
+async def _store_progress(tx: Transaction, run: Run, progress: Progress) -> bool:
+    """Update a locked run and the daily totals, and return whether its usage has changed."""
+    stored = Usage.total([run])
+    usage = _merge_usage(stored, Usage.total([progress]))
+    values = progress.model_dump(include=set(Progress.model_fields)) | vars(usage)
+    values["rounds"] = max(progress.rounds, run.rounds)
     await tx.run("runners.observe", id=run.id, **values)
-    added = {key: values[key] - getattr(run, key) for key in _TOKENS}
-    if costs:
-        added["cost_usd"] = max(costs) - (run.cost_usd or 0)
-    if any(added.values()):
-        await _add_to_totals(tx, run.runner, run.program, **added)
+    added = dict(vars(usage - stored))
+    if not any(added.values()):
+        return False
+    estimate_usd = added.pop("unreported_usd")
+    await _add_to_totals(tx, run.runner, run.program, **added)
+    if estimate_usd:
+        day = run.started_at // DAY_MS
+        program = name_of(run.program)
+        await tx.run("runners.add_estimate", runner=run.runner, day=day, program=program, unreported_usd=estimate_usd)
+    return True
+
+
+def _merge_usage(stored: Usage, sent: Usage) -> Usage:
+    """Only an estimate can fall, and not through a supervisor that knows less than a killed one has sent."""
+    usage = stored.at_least(sent)
+    if sent.unreported_usd is None:
+        return usage
+    is_behind = sent.tokens < stored.tokens and (sent.cost_usd or 0) <= (stored.cost_usd or 0)
+    estimate_usd = max(sent.unreported_usd, stored.unreported_usd or 0) if is_behind else sent.unreported_usd
+    return replace(usage, unreported_usd=round(estimate_usd, 6))
 
 
 async def _add_to_totals(tx: Transaction, runner: str, program: str | None, **added: float | None) -> None:
-    counts = {"runs": 0, "done": 0, "failed": 0, **vars(Usage())} | added
+    zero = dict.fromkeys(["runs", "done", "failed", "input_tokens", "cached_tokens", "output_tokens"], 0)
+    counts = {**zero, "cost_usd": None, **added}
     await tx.run("runners.add_cost", runner=runner, program=name_of(program), **counts)
 
 

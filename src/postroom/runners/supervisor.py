@@ -58,7 +58,7 @@ def supervise(job: Job, environment: Environment, *, log: BinaryIO, connection: 
     journal.redactor.learn({job.token: "the run's token"})
     heartbeat = Heartbeat(job, journal, connection)
     report = _read_report(files)
-    _restore_observations(journal, report)
+    _restore_observations(journal, _read_usage(files) | report)
     with heartbeat.beating():
         try:
             steps = Steps(job, environment, journal, heartbeat, terminal)
@@ -88,13 +88,19 @@ def supervise(job: Job, environment: Environment, *, log: BinaryIO, connection: 
         for warning in disk.trim(job):  # after the report, since nobody should wait for it
             journal.announce(warning)
     finally:
-        for file in (files.job, files.report, files.started):
+        for file in (files.job, files.report, files.usage, files.started):
             file.unlink(missing_ok=True)
 
 
 def _read_report(files: RunFiles) -> dict[str, Any]:
     with suppress(FileNotFoundError):
         return dict(json.loads(files.report.read_text()))
+    return {}
+
+
+def _read_usage(files: RunFiles) -> dict[str, Any]:
+    with suppress(FileNotFoundError, ValueError):  # a power failure may leave it empty
+        return dict(json.loads(files.usage.read_text()))
     return {}
 
 

@@ -160,7 +160,8 @@ class Sandbox(Isolation):
             if files:
                 prefix += stack.enter_context(bubblewrap.showing(files))
             diagnose_logins = partial(diagnose, self._registries, gateway, proxy.asked)
-            yield Launch([*prefix, *command], variables, [control.fileno()], diagnose_logins)
+            state_folder = conversation.state_folder if conversation else None
+            yield Launch([*prefix, *command], variables, [control.fileno()], diagnose_logins, state_folder)
 
     def _start_proxy(
         self, proxy: Proxy, allowed: Sequence[Host], profile: SandboxProfile, links: dict[str, str]

@@ -60,6 +60,8 @@ class Launch(NamedTuple):
     variables: dict[str, str]
     descriptors: Sequence[int] = ()
     diagnose_logins: Callable[[str], LoginAdvice] = lambda output: LoginAdvice()
+    state_folder: Path | None = None
+    """Where the `state_folder` of the profile is on this machine."""
 
 
 @dataclass

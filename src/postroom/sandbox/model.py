@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Literal, NamedTuple
 
 from postroom.core.checks import Check
@@ -79,6 +80,9 @@ class Observer:
 
     def attach(self, diagnose_logins: Callable[[str], "LoginAdvice"]) -> None:
         """Take the sandbox's function that explains a failure, given its output."""
+
+    def attach_state_folder(self, folder: Path) -> None:
+        """Take the folder in which an agent program keeps its conversations. The command can write there."""
 
     def begin_prepare(self, check: Check) -> None:
         """Note that the services are up, and a check's `prepare` begins."""

@@ -127,6 +127,8 @@ class Shell:
             ) as launch,
         ):
             observer.attach(launch.diagnose_logins)
+            if launch.state_folder:
+                observer.attach_state_folder(launch.state_folder)
             invocation = self._invocation(request, launch)
             stages = Stages(request, observer, log=self.log, gate=gate)
             spec = ProcessSpec(

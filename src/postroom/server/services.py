@@ -32,6 +32,7 @@ from postroom.core.tool_loading import ToolLoading
 from postroom.errors import Unavailable
 from postroom.issues.destinations import fetching
 from postroom.issues.ledger.service import Board
+from postroom.issues.ledger.store import Ledger
 from postroom.issues.ledger.waits import Waits
 from postroom.issues.notices.wait_notices import WaitNotices
 from postroom.issues.publishing.service import register_handlers
@@ -116,6 +117,7 @@ class Services(CoreServices):
             machines=machines,
             list_reserved=partial(list_reserved, self.outbox),
             before_start=self.issues.before_start,
+            on_usage=lambda tx, todo_id: Ledger(tx).note_usage(todo_id),
         )
         self.run_mail = RunMail(self.messages, self.runners.reports, self.auth)
         waits = Waits(todos=self.todos, obstacles=self.runners.obstacles, machines=machines, sources=self.sources)
@@ -130,7 +132,7 @@ class Services(CoreServices):
         )
         self.rechecks = Rechecks(outbox=self.outbox, runners=self.runners, sources=self.sources)
         wait_notices = WaitNotices(waits=waits, outlets=self.issues.outlets, replies=self.issues.replies)
-        self.board = Board(self.todos, waits)
+        self.board = Board(self.todos, waits, read_budget=self.runners.read_issue_budget)
 
         receivers = Receivers(settings.webhook, self.agents, database)
         panes = Sessions(database, tmux.Tmux(programs), missed_stops, ToolLoading(settings.data))

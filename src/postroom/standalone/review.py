@@ -74,10 +74,8 @@ class BranchReview:
         except OSError as error:
             return [findings.of_failure(checked.verifier.sanitize(str(error)))]
         finally:
-            cost_usd = self._reviewer.usage.cost_usd
-            self._dialog.say(
-                "The review's cost is unknown." if cost_usd is None else f"The review cost ${cost_usd:.2f}."
-            )
+            cost = self._reviewer.usage.describe_cost()
+            self._dialog.say(f"The review cost {cost}." if cost else "The review's cost is unknown.")
 
     def save_tests(self, reviewed: Sequence[Finding], commit: str) -> list[Path]:
         """Write a patch for each failing test, outside the user's clone."""

@@ -141,38 +141,52 @@ where subject = :subject and hold = :hold and hold <> ''
 returning subject;
 
 -- name: runs
-select program, input_tokens + output_tokens, cost_usd, check_command, check_exit_code, evidence from runs
+select program, check_command, check_exit_code, evidence from runs
 where todo_id = :todo_id
 order by id;
 
--- name: cost_so_far
-select counted from ledger_rounds where todo_id = :todo_id;
-
 -- name: save_round
-insert into ledger_rounds (todo_id, subject, title, state, program, runs, tokens, cost_usd, check_command, check_exit_code,
-                           evidence, created_at, counted)
-values (:todo_id, :subject, :title, :state, :program, :runs, :tokens, :cost_usd, :check_command, :check_exit_code,
-        :evidence, :created_at, :counted)
+insert into ledger_rounds (todo_id, subject, title, state, program, runs, tokens, check_command, check_exit_code,
+                           evidence, created_at)
+values (:todo_id, :subject, :title, :state, :program, :runs, 0, :check_command, :check_exit_code, :evidence, :created_at)
 on conflict (todo_id) do update
-set title = :title, state = :state, program = :program, runs = :runs, tokens = :tokens, cost_usd = :cost_usd,
-    check_command = :check_command, check_exit_code = :check_exit_code, evidence = :evidence, counted = :counted;
+set title = :title, state = :state, program = :program, runs = :runs,
+    check_command = :check_command, check_exit_code = :check_exit_code, evidence = :evidence;
+
+-- name: lock_round
+select (select repository from ledger_issues where subject = ledger_rounds.subject), counted, counted_unreported
+from ledger_rounds
+where todo_id = :todo_id
+{for update};
+
+-- name: usage
+select program, input_tokens, output_tokens, cost_usd, unreported_usd from runs
+where todo_id = :todo_id;
+
+-- name: set_usage
+update ledger_rounds
+set tokens = :tokens, cost_usd = :cost_usd, unreported_usd = :unreported_usd, counted = :counted,
+    counted_unreported = :counted_unreported
+where todo_id = :todo_id;
 
 -- name: set_evidence
 update ledger_rounds set evidence = :evidence, check_exit_code = coalesce(:check_exit_code, check_exit_code)
 where todo_id {in ids};
 
 -- name: add_totals
-insert into ledger_totals (repository, program, merged, closed, merge_ms, cost_usd)
-values (lower(:repository), :program, :merged, :closed, :merge_ms, :cost_usd)
+insert into ledger_totals (repository, program, merged, closed, merge_ms, cost_usd, unreported_usd)
+values (lower(:repository), :program, :merged, :closed, :merge_ms, :cost_usd, :unreported_usd)
 on conflict (repository, program) do update
 set merged = ledger_totals.merged + excluded.merged, closed = ledger_totals.closed + excluded.closed,
-    merge_ms = ledger_totals.merge_ms + excluded.merge_ms, cost_usd = ledger_totals.cost_usd + excluded.cost_usd;
+    merge_ms = ledger_totals.merge_ms + excluded.merge_ms, cost_usd = ledger_totals.cost_usd + excluded.cost_usd,
+    unreported_usd = round(cast(ledger_totals.unreported_usd + excluded.unreported_usd as numeric), 6);
 
 -- name: totals
 select * from ledger_totals order by repository, program;
 
 -- name: rounds
-select todo_id, subject, title, state, program, runs, tokens, cost_usd, check_command, check_exit_code, evidence, created_at
+select todo_id, subject, title, state, program, runs, tokens, cost_usd, check_command, check_exit_code, evidence, created_at,
+       unreported_usd
 from ledger_rounds where subject {in subjects}
 order by created_at, todo_id;
 

@@ -87,6 +87,7 @@ class Round:
     check_exit_code: int | None
     evidence: Sequence[Finding]
     created_at: Time
+    unreported_usd: float | None = None
 
     def __post_init__(self) -> None:
         self.evidence = read_findings(self.evidence)
@@ -123,6 +124,12 @@ class IssueView:
     """Why its next run has not started."""
     is_ready_for_review: bool = False
     """Whether its state says so, and it waits for nothing else."""
+    unreported_usd: float | None = None
+    """An estimate of what it has cost besides `cost_usd`."""
+    budget_usd: float | None = None
+    """The setting `issue_budget_usd`. A list of issues leaves this and `left_usd` out."""
+    left_usd: float | None = None
+    """What it may still spend before a person is asked."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -139,6 +146,9 @@ class Total:
     cost_usd: float
     """Of all work, merged or not."""
     cost_per_merge_usd: float | None
+    """Includes the estimate."""
+    unreported_usd: float = 0
+    """An estimate of what the work has cost besides `cost_usd`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,7 +1,7 @@
 """The list of issues, and the release of a held publication."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -12,9 +12,11 @@ from postroom.issues.ledger.model import IssuePage, IssueView, LedgerEntry, Roun
 from postroom.issues.ledger.standing import READY, Standing, standing_of
 from postroom.issues.ledger.waits import Waits
 from postroom.issues.pulls.model import OwnPull
+from postroom.programs import Usage
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
+from postroom.runners.gates.model import IssueBudget
 from postroom.runners.status.visibility import Visibility
 
 PAGE = 25
@@ -28,7 +30,14 @@ _FIRST = "999999999999999-"
 class Board:
     """Lists issues for admins and readers. A page costs the same, however many issues there are."""
 
-    def __init__(self, todos: Todos, waits: Waits | None = None) -> None:
+    def __init__(
+        self,
+        todos: Todos,
+        waits: Waits | None = None,
+        *,
+        read_budget: Callable[[str], Awaitable[IssueBudget | None]] | None = None,
+    ) -> None:
+        self._read_budget = read_budget
         self._todos = todos
         self._db = todos.db
         self._waits = waits
@@ -61,6 +70,8 @@ class Board:
     async def get(self, caller: Caller, name: str) -> IssueView:
         caller.check_may_watch()
         [issue] = await self._describe(caller, [await self._named(caller, name)])
+        if self._read_budget and (budget := await self._read_budget(issue.subject)):
+            return replace(issue, budget_usd=budget.limit_usd, left_usd=budget.left_usd)
         return issue
 
     async def release(self, caller: Caller, name: str) -> IssueView:
@@ -131,7 +142,7 @@ def _view(entry: LedgerEntry, standing: Standing, work: Sequence[Todo], rounds: 
     else:
         waits_for = _waits_for(standing, work)
     pull = standing.pull
-    costs = [round.cost_usd for round in rounds if round.cost_usd is not None]
+    spent = Usage.total(Usage(cost_usd=round.cost_usd, unreported_usd=round.unreported_usd) for round in rounds)
     return IssueView(
         name=entry.name,
         subject=entry.subject,
@@ -147,7 +158,8 @@ def _view(entry: LedgerEntry, standing: Standing, work: Sequence[Todo], rounds: 
         pull=pull,
         evidence=next((round.evidence for round in reversed(rounds) if round.evidence), []),
         rounds=rounds,
-        cost_usd=sum(costs) if costs else None,
+        cost_usd=spent.cost_usd,
+        unreported_usd=spent.unreported_usd,
         tokens=sum(round.tokens for round in rounds),
         updated_at=entry.updated_at,
     )
@@ -172,7 +184,10 @@ def _waits_for(standing: Standing, work: Sequence[Todo]) -> str:
     return ""
 
 
-def _total(repository: str, program: str, merged: int, closed: int, merge_ms: int, cost_usd: float) -> Total:
+def _total(
+    repository: str, program: str, merged: int, closed: int, merge_ms: int, cost_usd: float, unreported_usd: float
+) -> Total:
+    total_usd = cost_usd + unreported_usd
     return Total(
         repository=repository,
         program=program,
@@ -180,5 +195,6 @@ def _total(repository: str, program: str, merged: int, closed: int, merge_ms: in
         closed=closed,
         time_to_merge_s=merge_ms / merged / 1000 if merged else None,
         cost_usd=cost_usd,
-        cost_per_merge_usd=cost_usd / merged if merged and cost_usd else None,
+        cost_per_merge_usd=total_usd / merged if merged and total_usd else None,
+        unreported_usd=unreported_usd,
     )

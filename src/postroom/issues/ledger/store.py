@@ -12,6 +12,7 @@ from postroom.issues.ledger.model import LedgerEntry, WaitCause
 from postroom.issues.model import FOLLOW_UPS
 from postroom.issues.origin import Origin, facts_of
 from postroom.issues.pulls.model import OwnPull, PullState
+from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
 from postroom.sources.providers.provider import prose
 from postroom.verify.evidence.model import Finding
@@ -48,33 +49,48 @@ class Ledger:
         """Copy what should outlive a todo, which the caller's transaction has locked."""
         await self.touch(origin, todo)
         runs = await self._db.run("ledger.runs", todo_id=todo.id)
-        path, _, _, command, code, evidence = runs[-1] if runs else ("", 0, None, None, None, "[]")
-        program = PurePath(path or "").name
-        costs: defaultdict[str, float] = defaultdict(float)
-        for path, _, cost, *_ in runs:
-            if cost is not None:
-                costs[PurePath(path or "").name] += cost
-        stored = await self._db.run("ledger.cost_so_far", todo_id=todo.id) if costs else []
-        counted = json.loads(stored[0][0]) if stored else {}
+        path, command, code, evidence = runs[-1] if runs else ("", None, None, "[]")
         await self._db.run(
             "ledger.save_round",
             todo_id=todo.id,
             subject=origin.subject,
             title=todo.title,
             state=todo.shown,
-            program=program,
+            program=PurePath(path or "").name,
             runs=len(runs),
-            tokens=sum(tokens for _, tokens, *_ in runs),
-            cost_usd=sum(costs.values()) if costs else None,
-            counted=json.dumps(costs),
             check_command=command,
             check_exit_code=code,
             evidence=evidence,
             created_at=todo.created_at,
         )
-        for name, cost in sorted(costs.items()):
-            if added := cost - counted.get(name, 0):
-                await self._add_totals(origin.repository, name, cost_usd=added)
+        if runs:
+            await self.note_usage(todo.id)
+
+    async def note_usage(self, todo_id: str) -> None:
+        """Copy the usage of a todo's runs to its round, if it has one, and to the totals. Idempotent."""
+        rounds = await self._db.run("ledger.lock_round", todo_id=todo_id)
+        if not rounds:
+            return
+        [(repository, counted, counted_unreported)] = rounds
+        shares: defaultdict[str, Usage] = defaultdict(Usage)
+        for path, input, output, cost_usd, unreported_usd in await self._db.run("ledger.usage", todo_id=todo_id):
+            usage = Usage(input_tokens=input, output_tokens=output, cost_usd=cost_usd, unreported_usd=unreported_usd)
+            shares[PurePath(path or "").name] += usage
+        total = Usage.total(shares.values())
+        await self._db.run(
+            "ledger.set_usage",
+            todo_id=todo_id,
+            tokens=total.tokens,
+            cost_usd=total.cost_usd,
+            unreported_usd=total.unreported_usd,
+            counted=json.dumps({name: share.cost_usd or 0 for name, share in shares.items()}),
+            counted_unreported=json.dumps({name: share.unreported_usd or 0 for name, share in shares.items()}),
+        )
+        for name, share in sorted(shares.items()):
+            cost_usd = (share.cost_usd or 0) - json.loads(counted).get(name, 0)
+            unreported_usd = (share.unreported_usd or 0) - json.loads(counted_unreported).get(name, 0)
+            if cost_usd or unreported_usd:
+                await self._add_totals(repository, name, cost_usd=cost_usd, unreported_usd=unreported_usd)
 
     async def set_evidence(self, ids: Sequence[str], findings: Sequence[Finding], exit_code: int | None) -> None:
         """Give the rounds of some todos newer evidence, and the exit code if a check has run."""
@@ -135,6 +151,8 @@ class Ledger:
         closed: int = 0,
         merge_ms: int = 0,
         cost_usd: float = 0.0,
+        unreported_usd: float = 0.0,
     ) -> None:
-        counts = {"merged": merged, "closed": closed, "merge_ms": merge_ms, "cost_usd": cost_usd}
-        await self._db.run("ledger.add_totals", repository=repository, program=program, **counts)
+        counts = {"merged": merged, "closed": closed, "merge_ms": merge_ms}
+        costs = {"cost_usd": cost_usd, "unreported_usd": unreported_usd}
+        await self._db.run("ledger.add_totals", repository=repository, program=program, **counts, **costs)

@@ -7,6 +7,7 @@ from postroom.core.markup import MAX_BODY, code_span
 from postroom.forges.model import Record
 from postroom.issues.publishing import screenshots
 from postroom.issues.pulls.model import PullVerdict
+from postroom.programs import Usage
 from postroom.runners.model import Run, list_authors
 from postroom.sandbox import browser_hosts
 from postroom.verify.evidence.model import VERDICTS, Finding
@@ -122,13 +123,12 @@ def _authors(runs: Sequence[Run]) -> str:
 def _cost(runs: Sequence[Run]) -> str:
     """Describe what the agents' runs have cost. What a person's session has used is not known."""
     runs = [run for run in runs if not run.taken_by]
-    costs = [run.cost_usd for run in runs if run.cost_usd is not None]
-    tokens = sum(run.input_tokens + run.output_tokens for run in runs)
+    usage = Usage.total(runs)
     parts = []
-    if costs:
-        parts.append(f"${sum(costs):.2f}")
-    if tokens:
-        parts.append(f"{tokens:,} tokens")
+    if cost := usage.describe_cost():
+        parts.append(f"{cost} at list prices")
+    if usage.tokens:
+        parts.append(f"{usage.tokens:,} tokens")
     text = ", ".join(parts) or "not reported"
     if len(runs) > 1:
         text += f" ({len(runs)} runs)"

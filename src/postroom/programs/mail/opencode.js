@@ -36,7 +36,7 @@ export const PostroomMail = async ({ client }) => ({
     if (process.env.POSTROOM_NESTED) return
     if (type.startsWith("session.") && properties.info?.parentID) subagents.add(properties.info.id)
     const { part } = properties
-    if (type === "message.part.updated" && part.type === "step-finish" && subagents.has(part.sessionID))
+    if (type === "message.part.updated" && part.type.startsWith("step-") && subagents.has(part.sessionID))
       process.stdout.write(`${JSON.stringify({ type: "subagent_step", part })}\n`)
   },
   "tool.execute.after": async ({ sessionID, callID }, result) => {

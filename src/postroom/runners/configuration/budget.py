@@ -19,8 +19,12 @@ class Balance(NamedTuple):
     ends_at: int
 
     @property
+    def left_usd(self) -> float:
+        return max(0, self.limit_usd - self.spent_usd)
+
+    @property
     def is_used_up(self) -> bool:
-        return self.limit_usd - self.spent_usd < MIN_BUDGET_USD
+        return self.left_usd < MIN_BUDGET_USD
 
     @property
     def free_usd(self) -> float:

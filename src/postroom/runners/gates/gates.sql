@@ -9,9 +9,10 @@ left join questions on questions.todo_id = gates.todo_id and questions.lease_id 
 where subject = :subject
 order by coalesce(asked_at, 0);
 
--- name: spent_since
-select coalesce(sum(cost_usd), 0), coalesce(sum(unreported_usd), 0) from runs
-where subject = :subject and started_at >= :since;
+-- name: runs
+select * from runs
+where subject = :subject
+order by id;
 
 -- name: of_last_question
 select kind, number, text, is_repeated from gates

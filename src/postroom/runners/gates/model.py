@@ -5,9 +5,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal
 
+from postroom.core.markup import code_span
+from postroom.core.money import dollars
 from postroom.core.task_text import PLAN_FIRST
+from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
-from postroom.runners.model import PlanRequest
+from postroom.runners.configuration.budget import MIN_BUDGET_USD
+from postroom.runners.model import PlanRequest, Run
 
 MAX_PLAN = 9000
 """With the instructions, a plan must fit into a question and a comment, so that people see all that they approve."""
@@ -76,6 +80,47 @@ class Gate:
     @property
     def question(self) -> str:
         return f"{self.text}\n\n{self.instructions}"
+
+
+@dataclass(frozen=True, kw_only=True)
+class IssueBudget:
+    """What a subject may spend before a person is asked, and the runs that count towards it."""
+
+    limit_usd: float
+    renewed_at: int
+    """When more spending was last approved, or 0."""
+    runs: Sequence[Run]
+    """All of the subject's, oldest first."""
+
+    @property
+    def spent(self) -> Usage:
+        return Usage.total(run for run in self.runs if run.started_at >= self.renewed_at)
+
+    @property
+    def left_usd(self) -> float:
+        left_usd = self.limit_usd - self.spent.total_usd
+        return left_usd if left_usd >= MIN_BUDGET_USD else 0
+
+    def describe_stop(self, title: str) -> str:
+        """Say which work has used up its budget, and how far it has come."""
+        period = " since the last approval" if self.renewed_at else ""
+        sentences = [
+            f"Postroom has stopped the work on {code_span(title)} at its budget of {dollars(self.limit_usd)}.",
+            f"The agent has used {self.spent.describe_cost()}{period}, at list prices.",
+        ]
+        if self.spent.unreported_usd:
+            sentences.append("The estimate is for requests whose cost was not reported, because a turn was cut off.")
+        return " ".join([*sentences, self._describe_progress()])
+
+    def _describe_progress(self) -> str:
+        lead = "After one run" if len(self.runs) == 1 else f"After {len(self.runs)} runs"
+        saved = [run for run in self.runs if run.branch and not run.is_review]
+        if not saved:
+            return f"{lead}, no file is changed yet."
+        checked = [run for run in saved if run.commit == saved[-1].commit and run.check_exit_code is not None]
+        if not checked:
+            return f"{lead}, its changes are saved, but not checked yet."
+        return f"{lead}, its changes are saved, and {'fail' if checked[-1].fails_check else 'pass'} the checks."
 
 
 def read_approval(reply: str) -> int | None:

@@ -5,8 +5,7 @@ from dataclasses import replace
 from postroom.core.db import Database, Transaction
 from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
-from postroom.runners.configuration.budget import MIN_BUDGET_USD
-from postroom.runners.gates.model import MAX_PLAN, Gate, is_only_assent, last_plan, needs_plan
+from postroom.runners.gates.model import MAX_PLAN, Gate, IssueBudget, is_only_assent, last_plan, needs_plan
 from postroom.runners.model import Run, Section, StartDecision
 
 _FOR_PLAN = f"""\
@@ -34,6 +33,12 @@ class Gates:
         rows = await self._db.run("gates.of_last_question", todo_id=todo.id)
         return Gate(*rows[0]) if rows else None
 
+    async def read_budget(self, subject: str, limit_usd: float) -> IssueBudget:
+        gates = await self.list_for(subject)
+        renewals = [gate.answered_at or 0 for gate in gates if gate.kind == "budget" and gate.is_passed]
+        runs = [Run(*row) for row in await self._db.run("gates.runs", subject=subject)]
+        return IssueBudget(limit_usd=limit_usd, renewed_at=max(renewals, default=0), runs=runs)
+
     async def admit(self, todo: Todo, start: StartDecision, *, budget_usd: float | None) -> StartDecision | Gate:
         """Return the start of a claimed todo with its plan and budget, or the gate to ask about."""
         gates = await self.list_for(todo.thread)
@@ -41,17 +46,15 @@ class Gates:
         if plan and not plan.is_passed and all(map(is_only_assent, [plan.answer or "", *start.further_replies])):
             return await self._add(todo, replace(plan, is_repeated=True))  # it calls for no revision
         if budget_usd:
-            renewals = [gate.answered_at or 0 for gate in gates if gate.kind == "budget" and gate.is_passed]
-            since = max(renewals, default=0)
-            [(cost_usd, unreported_usd)] = await self._db.run("gates.spent_since", subject=todo.thread, since=since)
-            left_usd = budget_usd - cost_usd - unreported_usd
-            if left_usd < MIN_BUDGET_USD:
-                text = _describe_spending(budget_usd, cost_usd, unreported_usd, is_renewed=bool(renewals))
+            budget = await self.read_budget(todo.thread, budget_usd)
+            if not budget.left_usd:
+                text = budget.describe_stop(todo.title)
                 is_repeated = any(
-                    gate.kind == "budget" and (gate.answered_at or 0) > since and gate.text == text for gate in gates
+                    gate.kind == "budget" and (gate.answered_at or 0) > budget.renewed_at and gate.text == text
+                    for gate in gates
                 )
                 return await self._add(todo, Gate("budget", text=text, is_repeated=is_repeated))
-            start = replace(start, budget_usd=left_usd)
+            start = replace(start, budget_usd=budget.left_usd)
         if not start.is_review and needs_plan(gates, todo, start.plan_request):
             await self._add(todo, Gate("planning", number=0))
             guidance = _FOR_PLAN
@@ -84,14 +87,3 @@ class Gates:
         await self._db.run(
             "gates.put", kind=gate.kind, number=gate.number, text=gate.text, is_repeated=gate.is_repeated, **keys
         )
-
-
-def _describe_spending(budget_usd: float, cost_usd: float, unreported_usd: float, *, is_renewed: bool) -> str:
-    text = f"Postroom has stopped at the budget of ${budget_usd:.2f}, and saved the work so far."
-    period = " since the last approval" if is_renewed else ""
-    if not unreported_usd:
-        return f"{text} The agent has spent ${cost_usd:.2f}{period}."
-    return (
-        f"{text} The agent has reported ${cost_usd:.2f}{period}. A turn was killed before it reported its cost, "
-        f"and counts as the ${unreported_usd:.2f} that it was allowed."
-    )

@@ -4,13 +4,14 @@ import math
 import shlex
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
 from postroom.core.caller import REPEAT_VARIABLE
 from postroom.programs import Parser, Program, ProgramResult, TroubleKind, Usage
 from postroom.programs.turn import Turn, TurnRequest, take_turn
-from postroom.runners.job import Job
+from postroom.runners.job import MAX_COUNT, Job
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.in_place import InPlaceWorkspace
 from postroom.runners.supervision.journal import Journal
@@ -50,6 +51,7 @@ class AgentConversation:
         self._session = job.task.session
         self._session_usage = Usage(**job.task.spent)
         self._usage = Usage()
+        self._recorded_usage = Usage()
         self._elapsed_s = 0.0
 
     def ask_agent(self, shell: Shell, recipe: Recipe, workspace: InPlaceWorkspace, *, resumed: str, fresh: str) -> Turn:
@@ -72,17 +74,7 @@ class AgentConversation:
         budgets = [self._job.start.budget_usd]
         if self._job.start.is_review:
             budgets.append(self._job.policy.review_budget_usd)
-        spent_usd = (self._usage.cost_usd or 0) + (self._journal.observations.unreported_usd or 0)
-        return min((usd for usd in budgets if usd is not None), default=math.inf) - spent_usd
-
-    def add_unreported(self, usd: float) -> None:
-        """Change what the budgets count besides the reported cost. The daemon hears of more before it is spent."""
-        if not (usd and self._job.start.budget_usd):
-            return
-        observations = self._journal.observations
-        observations.unreported_usd = max(0, round((observations.unreported_usd or 0) + usd, 6))
-        if usd > 0:
-            self._heartbeat.synchronize()
+        return min((usd for usd in budgets if usd is not None), default=math.inf) - self._usage.total_usd
 
     def note_usage(self, usage: Usage) -> None:
         """Report what a reviewer has used so far, in case it never gets to `add_usage`."""
@@ -90,8 +82,7 @@ class AgentConversation:
 
     def add_usage(self, usage: Usage) -> None:
         """Count a turn towards the run, also that of a reviewer."""
-        is_counted = usage.cost_usd or self._journal.observations.unreported_usd
-        if self._job.start.budget_usd and usage.input_tokens and not is_counted:
+        if self._job.start.budget_usd and usage.input_tokens and not usage.total_usd:
             self._journal.warn(["A turn has reported no cost, so the budgets in dollars do not count it."])
         self._usage += usage
         self._record(self._session, self._usage)
@@ -119,7 +110,6 @@ class AgentConversation:
                 **(self._program.long_command_variables if is_review else {}),
             },
             begin_prepare=workspace.begin_prepare,
-            add_unreported=self.add_unreported,
         )
         with (
             self._journal.timeline.step(f"the agent's turn {self._journal.observations.rounds}"),
@@ -179,9 +169,12 @@ class AgentConversation:
         self._record(parser.session, self._usage + parser.usage)
 
     def _record(self, session: str | None, usage: Usage) -> None:
-        observations = self._journal.observations
-        observations.session = session
-        observations.input_tokens = usage.input_tokens
-        observations.cached_tokens = usage.cached_tokens
-        observations.output_tokens = usage.output_tokens
-        observations.cost_usd = usage.cost_usd
+        self._journal.observations.session = session
+        if usage == self._recorded_usage:
+            return
+        self._recorded_usage = usage
+        values = {name: min(value, MAX_COUNT) for name, value in vars(usage).items() if value is not None}
+        values.setdefault("unreported_usd", 0)
+        vars(self._journal.observations).update(values)
+        with suppress(OSError):  # heartbeats report it too
+            self._job.files.write_usage(values)

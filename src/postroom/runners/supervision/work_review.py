@@ -152,10 +152,7 @@ class WorkReview:
         program = reviewing_program(policy.reviewer, policy.reviewer_arguments, job.config.sandbox_config)
         budget_usd = min(policy.review_budget_usd or math.inf, self._conversation.remaining_usd)
         reviewer = Reviewer(
-            program,
-            Budget(budget_usd, policy.time_limit_s / 60),
-            add_unreported=self._conversation.add_unreported,
-            on_usage=self._conversation.note_usage,
+            program, Budget(budget_usd, policy.time_limit_s / 60), on_usage=self._conversation.note_usage
         )
         reproducer = Reproducer(run.checks.checked(self._commit), run.placement.clean)
         earlier = [finding for finding in self._review.findings if finding.kind not in _ABOUT_ONE_REVIEW]

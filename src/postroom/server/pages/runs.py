@@ -12,6 +12,7 @@ from postroom.core.text import printable
 from postroom.errors import NotFound, Unauthenticated, Unavailable
 from postroom.git.patches import MAX_SHOWN_BYTES
 from postroom.issues.results import opinions_of, summary_of
+from postroom.programs import Usage
 from postroom.runners.model import Run, RunnerView
 from postroom.runners.status.logs import LogChunk, readable
 from postroom.server.pages.diff import read_changes
@@ -47,6 +48,7 @@ async def list_runs(
         cursor=cursor,
         next_cursor=runs[PAGE_SIZE - 1].id if len(runs) > PAGE_SIZE else None,
         days=days,
+        total=Usage.total,
         costs=[cost for cost in costs if runner in (None, cost.runner)],
         today={cost.runner: cost for cost in costs if cost.day == to_datetime(status.now).date()},
     )

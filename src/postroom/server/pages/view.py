@@ -30,7 +30,7 @@ from postroom.core.http import http
 from postroom.core.http.body import read_form
 from postroom.core.http.lazy import LazyRoute
 from postroom.core.http.services import services_of
-from postroom.core.money import dollars
+from postroom.core.money import describe_cost, dollars
 from postroom.core.text import explain, printable
 from postroom.errors import Forbidden, Invalid, Unauthenticated, Unavailable
 from postroom.issues.pulls.model import OwnPull
@@ -106,6 +106,7 @@ templates = jinja2.Environment(
     finalize=_show,
 )
 templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "few": few, "sentence": sentence}
+templates.filters["money"] = lambda record: describe_cost(record.cost_usd, record.unreported_usd)
 templates.filters |= {"dollars": dollars, "markdown": markdown.render, "code": markdown.with_code}
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
 templates.globals |= {"version": version("postroom"), "started": STARTED, "summarize": Summary}
