@@ -74,7 +74,10 @@ class Model:
         self.tls: ssl.SSLContext | None = None
         """With this, it also acts as an HTTPS proxy behind which it is every host."""
         self.input_tokens = 1
-        """What each request to Anthropic's API is said to have used."""
+        self.output_tokens = 1
+        """What each request to Anthropic's or OpenAI's API is said to have used."""
+        self.served = 0
+        """How many requests it has answered, including those for a title or a summary."""
         self.think_s = 0.0
         self.at_once = self.most_at_once = 0
         model = self
@@ -117,8 +120,8 @@ class Model:
                     return self.answer(body, "application/json", refusal.status, **refusal.headers)
                 turns, tools, as_events = speak(wanted)
                 events = as_events(model.next_step(turns, tools), f"{time.time_ns()}", wanted.get("model"))
-                if speak is _messages:
-                    events[0]["message"]["usage"]["input_tokens"] = model.input_tokens
+                _set_usage(events, speak, model.input_tokens, model.output_tokens)
+                model.served += 1
                 lines = [
                     f"event: {event.get('type')}\n" * ("type" in event) + f"data: {json.dumps(event)}\n\n"
                     for event in events
@@ -159,6 +162,18 @@ class Model:
         if not name and "tool_call" in tools:  # Qwen Code does not show the tools of MCP servers
             return "tool_call", {"name": f"mcp__postroom__{step[0]}", "arguments": json.loads(arguments)}
         return (name, json.loads(arguments)) if name else f"There is no tool {step[0]} among {tools}."
+
+
+def _set_usage(events: list[Event], speak: Any, input: int, output: int) -> None:
+    total = input + output
+    if speak is _messages:  # like the real API, it tells the output only at the end of a message
+        events[0]["message"]["usage"] = {"input_tokens": input, "output_tokens": 1}
+        events[-2]["usage"] = {"input_tokens": input, "output_tokens": output}
+    elif speak is _responses:
+        events[-1]["response"]["usage"] = {"input_tokens": input, "output_tokens": output, "total_tokens": total}
+    elif speak is _completions:
+        for event in events:
+            event["usage"] = {"prompt_tokens": input, "completion_tokens": output, "total_tokens": total}
 
 
 def _text(content: Any) -> str:
