@@ -105,7 +105,7 @@ async def assert_account_matches(site, run, label):
 async def test_the_account_is_within_a_request_or_a_quarter_of_what_was_served(site, ending):
     has_arrived = delegate(site, hangs=ending != "normally")
     site.daemon_variables["POSTROOM_ISSUE_BUDGET_USD"] = "10"
-    async with site.serving(time_limit_s=30 if ending == "time limit" else 300):
+    async with site.serving(time_limit_s=30 if ending == "time limit" else 300, daily_budget_tokens=5):
         await site.boss.create("inbox", "Fill the cart", max_attempts=1)
         await until(has_arrived.is_set)
         [run] = await site.boss.request("GET", "/v1/runs")
@@ -115,6 +115,7 @@ async def test_the_account_is_within_a_request_or_a_quarter_of_what_was_served(s
             kill_supervisor(site.data)
         _, run = await site.ended(1)
         await assert_account_matches(site, run, ending)
+        assert "(daily_budget_tokens)" in str(await site.boss.request("GET", "/v1/status"))
     assert run["outcome"] == ("done" if ending == "normally" else "failed")
     if ending == "normally":
         assert run["input_tokens"] == site.model.served * INPUT_TOKENS
@@ -138,6 +139,18 @@ async def test_a_shutdown_loses_nothing_that_the_daemon_has_not_heard_yet(tmp_pa
     async with site.serving():
         _, run = await site.ended(1)
         await assert_account_matches(site, run, "shutdown")
+
+
+@only("claude")
+async def test_a_turn_at_the_memory_limit_leaves_the_rest_of_the_day(site):
+    site.model.script = [site.shell("""python3 -c 'import time; x = b"x" * 1_200_000_000; time.sleep(300)'""")]
+    site.daemon_variables["POSTROOM_DAILY_BUDGET_USD"] = "14"
+    async with site.serving(memory_limit_gb=1):
+        _, run = await site.work()
+        await assert_account_matches(site, run, "memory limit")
+        costs = site.home.run("COLUMNS=120 postroom runner costs")
+    assert "memory_limit_gb" in run["note"]
+    assert costs.split()[-5:] == ["$0.09", "estimated", "$14.00", "shared", "$13.91"]
 
 
 async def test_a_killed_reviewer_is_counted(site):

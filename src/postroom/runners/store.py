@@ -263,11 +263,10 @@ async def _store_progress(tx: Transaction, run: Run, progress: Progress) -> bool
 def _merge_usage(stored: Usage, sent: Usage) -> Usage:
     """Only an estimate can fall, and not through a supervisor that knows less than a killed one has sent."""
     usage = stored.at_least(sent)
-    if sent.unreported_usd is None:
-        return usage
     is_behind = sent.tokens < stored.tokens and (sent.cost_usd or 0) <= (stored.cost_usd or 0)
-    estimate_usd = max(sent.unreported_usd, stored.unreported_usd or 0) if is_behind else sent.unreported_usd
-    return replace(usage, unreported_usd=round(estimate_usd, 6))
+    if is_behind or sent.unreported_usd is None:
+        return usage
+    return replace(usage, unreported_usd=sent.unreported_usd)
 
 
 async def _add_to_totals(tx: Transaction, runner: str, program: str | None, **added: float | None) -> None:

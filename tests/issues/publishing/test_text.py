@@ -43,6 +43,7 @@ RUN = SimpleNamespace(is_review=False,
     id="run_1",
     todo_id="td_1", program="/bin/claude", check_command="make test", check_exit_code=0, refusals=[], evidence=[],
     summary="x" * 10**6, cost_usd=0.21, input_tokens=900, output_tokens=100, changed=True, taken_by=None,
+    cached_tokens=0, unreported_usd=0.05,
 )  # fmt: skip
 
 
@@ -66,7 +67,7 @@ def test_chromiums_own_hosts_are_named_apart_and_only_with_a_sign_of_chromium():
 
 def test_a_description_adds_up_the_cost_of_all_attempts_and_shortens_a_long_summary():
     body = describe(None)
-    assert "Written by `claude`. Cost: $0.42, 2,000 tokens (2 runs)" in body
+    assert "Written by `claude`. Cost: $0.42 + $0.10 estimated at list prices, 2,000 tokens (2 runs)" in body
     assert "[990,000 characters omitted]" in body
     assert len(body) < MAX_BODY
 

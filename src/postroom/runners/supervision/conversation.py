@@ -174,7 +174,7 @@ class AgentConversation:
             return
         self._recorded_usage = usage
         values = {name: min(value, MAX_COUNT) for name, value in vars(usage).items() if value is not None}
-        values.setdefault("unreported_usd", 0)
+        values["unreported_usd"] = round(values.get("unreported_usd", 0), 6)
         vars(self._journal.observations).update(values)
         with suppress(OSError):  # heartbeats report it too
             self._job.files.write_usage(values)
