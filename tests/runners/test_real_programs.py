@@ -283,7 +283,7 @@ async def test_the_steps_of_a_subagent_are_printed_and_counted(site):
     async with site.serving():
         todo, run = await site.work()
     assert (todo["state"], run["output_tokens"], len(site.model.asked)) == ("done", 5, 5)
-    assert (site.data / "runs" / f"{run['id']}.log").read_text().count('"subagent_step"') == 2
+    assert (site.data / "runs" / f"{run['id']}.log").read_text().count('"subagent_step"') == 4  # starts and ends
 
 
 @only("claude")

@@ -170,7 +170,7 @@ def test_an_attached_image_reaches_the_model(site, tmp_path):
     box = Sandbox(config=config, variables=variables, home=Path(tmp_path, "in"))
     with box.enter(
         Area(shop, [shop], [image.parent]), shop, program.sandbox_profile(variables, config.folders.login)
-    ) as (prefix, inside, descriptors, _):
+    ) as (prefix, inside, descriptors, *_):
         start = program.invocation(environment=inside)
         subprocess.run(
             [*prefix, *start.command], env=start.environment, pass_fds=descriptors, input=b"Look", timeout=PATIENCE_S
