@@ -75,11 +75,12 @@ class ReviewedPeople(People):
         return way
 
     def see_text(self, text):
-        """Note the agents' lines that a report is about, and that no reviewer was shown."""
+        """Note the agents' unmerged lines that a report is about, and that no reviewer was shown."""
         if found := EVIDENCE.search(text):
             reviewed = set((self._daemon.data / "reviewed").read_text().splitlines())
             with suppress(ChildProcessError):  # a person may have pushed the commit, or removed it
-                lines = self._git("grep", "-h", " run_", found[1], "--", "run_*").splitlines()
+                diff = self._git("diff", "--no-renames", f"main...{found[1]}", "--", "run_*")
+                lines = re.findall(r"(?m)^\+(\S+ run_.*)", diff)
                 is_excused = any(excuse in text for excuse in EXCUSES)
                 unread = frozenset(lines) - reviewed
                 note = "excused" if is_excused else "reviewed" if "review" in text.lower() else "silent"
