@@ -8,6 +8,8 @@ import pytest
 from engines import on_sqlite
 from issues.marks import on
 from issues.publishing.project import settle
+from postroom.issues.effects import cleanup_effect
+from sources.polling.polled import let_pass
 from standins.forges.driver import git
 from standins.forges.web import Reply
 
@@ -55,6 +57,19 @@ async def test_a_merge_during_a_run_keeps_the_unmerged_work_under_another_name(f
     assert kept.startswith(f"{followed.branch}-unmerged-")
     assert list(hosted.branches()) == ["main"]
     assert git(followed.folder, "show", f"{kept}:cart") == "late\n"
+
+
+async def test_a_late_cleanup_leaves_the_branch_to_work_that_began_after_the_merge(followed, hosted, post):
+    hosted.merge(followed.ref)
+    await followed.look()
+    await let_pass(hosted, 1)
+    followed.script("echo again > cart; exit 1")
+    hosted.reopen(followed.issue)
+    await followed.look()
+    effect = cleanup_effect(await followed.stored())
+    await followed.state.todos.transaction(lambda tx: followed.state.outbox.add(tx, effect))
+    await settle(post)
+    assert git(followed.folder, "show", f"{followed.branch}:cart") == "again\n"
 
 
 @pytest.mark.real_run

@@ -49,7 +49,7 @@ class Cleanup:
         on_branch = [run for run in runs if not has_next_branch or run.started_at < (pull.closed_at or 0)]
         if any(not run.ended_at for run in on_branch):  # a cancelled run still saves its work to the branch
             raise RetryAfter("a run on the branch has not ended", seconds=RUN_WAIT_S)
-        is_needed = await self._is_needed(pull)
+        is_needed = await self._is_needed(pull, runs)
         kept = [] if has_next_branch or is_needed else await self.runners.remove_workspaces(pull.branch)
         forge, repository = await open_forge(self.connections, origin)
         if not is_needed:
@@ -68,8 +68,8 @@ class Cleanup:
             folders.add(Path(pull.folder))
         return sorted(folders)
 
-    async def _is_needed(self, pull: OwnPull) -> bool:
-        """Return whether the local branch has work that outlives the merge, such as a schedule's."""
+    async def _is_needed(self, pull: OwnPull, runs: Sequence[Run]) -> bool:
+        """Return whether the local branch has work that outlives the merge, as a schedule's or a new request's does."""
         db = self.outbox.db
         source = self.connections.source(pull.source)
         origin = parse_origin(source, pull.subject, pull.repository)
@@ -78,7 +78,12 @@ class Cleanup:
         await IssueStore(db, source.name).track(origin)
         ids = await merges.find_unpublished(db, pull.subject)
         record = await state.load(db, source, origin, View(stored_pull=pull))
-        waiting = [work for work in record.work if work.todo.id in ids or (work.is_live and work.todo.kind == CATCH_UP)]
+        begun = {run.todo_id for run in runs if run.changed and run.branch == pull.branch}
+        waiting = []
+        for work in record.work:
+            builds_on_branch = work.todo.kind == CATCH_UP or work.todo.id in begun
+            if work.todo.id in ids or (work.is_live and builds_on_branch):
+                waiting.append(work)
         return not all(decide.pull_withdrawal(record, work) for work in waiting)
 
 
