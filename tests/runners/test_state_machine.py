@@ -62,6 +62,11 @@ TABLE = {
         "AgentTurn Verify",
         {"has_earlier_changes": True},
     ),
+    "the same, if that change is gone": (
+        [READY, turn_result(None, changed=False)],
+        "AgentTurn failed",
+        {"has_earlier_changes": True},
+    ),
     "neither a change nor a word, for a comment": (
         [READY, turn_result(None, changed=False), PASSED],
         "AgentTurn Verify done",

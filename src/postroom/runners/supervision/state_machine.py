@@ -230,7 +230,7 @@ def _judge_turn(state: RunState, last_turn: TurnResult) -> Verdict:
     if turn.cutoff:
         return Verdict(outcome="failed", note=turn.cutoff)
     has_completed = directive.outcome == "done"  # in an earlier round
-    has_changes = last_turn.changed or job.start.has_earlier_changes
+    has_changes = last_turn.changed or (job.start.has_earlier_changes and last_turn.saved.branch is not None)
     has_work_to_check = has_completed or (result.succeeded and has_changes)
     if result.advice and not has_work_to_check:
         return Verdict(outcome="failed", note=f"{REFUSED}\n{result.advice}", retry=False)
