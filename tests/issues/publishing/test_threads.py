@@ -1,5 +1,7 @@
 """Replies in Slack and Linear, against stand-ins that also send each reply back as a webhook."""
 
+import time
+
 import pytest
 import tomlkit
 
@@ -85,3 +87,19 @@ async def test_slack_says_where_the_rest_of_a_shortened_text_is(service, post, a
     _, question = service.texts()
     assert len(question) < 4000
     assert (f"postroom todo show {id}" in question) == (length == 9000)
+
+
+@pytest.mark.parametrize("service", [Slack], indirect=True)
+async def test_a_reply_that_a_restored_backup_lacks_is_found_in_its_thread(service, post, anna):
+    await write(service, "Paint the cart")
+    await settle(post)
+
+    async def restore(tx):
+        await tx.execute("delete from replies")
+        await tx.execute(f"insert into restores (restored_at) values ({int(1000 * time.time())})")
+
+    await post.app.state.database.transaction(restore)
+    await claim_and(anna, "complete", result="Painted.")
+    assert await settle(post) == []
+    [status] = service.texts()
+    assert "> Painted." in status

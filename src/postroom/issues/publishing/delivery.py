@@ -7,7 +7,7 @@ from datetime import datetime
 from uuid import uuid4
 
 from postroom.core.db import Database, Transaction
-from postroom.forges.errors import Missing, Moved, Permanent, RateLimited
+from postroom.forges.errors import Denied, Missing, Moved, Permanent, RateLimited
 from postroom.issues.effects import STATUS, Message
 from postroom.issues.model import milliseconds
 from postroom.issues.origin import Origin, open_tracker
@@ -43,7 +43,12 @@ class PostedReply:
             if id and await self._edit(thread, id, reply):
                 return "edited"
             may_be_posted = bool(rows) and not id
-            posted = await thread.find(reply) if may_be_posted or thread.finds_by_marker else None
+            posted = None
+            if may_be_posted or thread.finds_by_marker:
+                posted = await thread.find(reply)
+            elif not rows and await self._db.run("replies.recent_restores"):  # the backup may have lacked its row
+                with suppress(Denied):
+                    posted = await thread.find(replace(reply, has_lost_nonce=True))
             if posted and not may_be_posted and not await self._is_ours(posted):
                 posted = None
             if posted and await self._edit(thread, posted.id, reply):

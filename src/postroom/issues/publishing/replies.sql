@@ -11,6 +11,10 @@ delete from replies where source = :source and thread = :thread and marker = :ma
 -- name: is_known
 select 1 from replies where id = :id;
 
+-- name: recent_restores
+-- Those of the last 30 days.
+select 1 from restores where restored_at > {now} - 2592000000;
+
 -- name: reclaim_status
 -- Takes a thread's first status comment for ours if it is from before a restore. The forge's clock may be a minute ahead.
 insert into replies (source, thread, marker, nonce, id)

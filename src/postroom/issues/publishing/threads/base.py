@@ -20,6 +20,8 @@ class Reply:
     nonce: str
     """A UUID, stored before the reply is first sent."""
     message: Message
+    has_lost_nonce: bool = False
+    """Whether it may have been sent with another nonce, so that only its marker can identify it."""
 
 
 @dataclass(frozen=True)
@@ -35,7 +37,7 @@ class ReplyThread(Protocol):
     """A conversation. Methods raise ForgeError; Missing means that the thread or the reply was deleted."""
 
     finds_by_marker: ClassVar[bool]
-    """Whether `find` works without a stored nonce, as after restoring a backup."""
+    """Whether to look for every reply before it is posted, also for one without a stored nonce."""
 
     async def find(self, reply: Reply) -> Posted | None:
         """Return the reply if it has been posted."""

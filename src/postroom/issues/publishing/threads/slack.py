@@ -1,5 +1,6 @@
 """Replies in a Slack thread: https://docs.slack.dev/reference/methods/chat.postMessage"""
 
+from datetime import UTC, datetime
 from typing import Any, ClassVar
 from xml.sax.saxutils import escape
 
@@ -40,8 +41,11 @@ class SlackThread:
             with response.parsing():
                 page = response.json()
                 for message in page["messages"]:
-                    if message.get("metadata") == _metadata(reply):
+                    payload = message.get("metadata", {}).get("event_payload", {})
+                    if payload.get("id") == reply.nonce:
                         return Posted(str(message["ts"]))
+                    if reply.has_lost_nonce and payload.get("postroom_marker") == reply.marker:
+                        return Posted(str(message["ts"]), datetime.fromtimestamp(float(message["ts"]), UTC))
                 query["cursor"] = page.get("response_metadata", {}).get("next_cursor")
             if not query["cursor"]:
                 return None
@@ -83,7 +87,7 @@ class SlackThread:
 
 
 def _metadata(reply: Reply) -> dict[str, Any]:
-    return {"event_type": OWN_REPLY, "event_payload": {"id": reply.nonce}}
+    return {"event_type": OWN_REPLY, "event_payload": {"id": reply.nonce, "postroom_marker": reply.marker}}
 
 
 def _quote(text: str, limit: int = MAX_QUOTE_BYTES) -> str:
