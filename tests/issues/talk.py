@@ -5,6 +5,8 @@ from contextlib import asynccontextmanager
 
 from issues.feedback.followed import Followed
 from issues.publishing.project import FIX, settle
+from postroom.issues.effects import DAEMON
+from postroom.issues.ledger.service import Board
 from postroom.issues.store import IssueStore
 from processes import until
 from sources.polling.polled import let_pass
@@ -53,6 +55,9 @@ class Talk(Followed):
             await self.poll()
             assert await settle(self.post) == []
         return await self.todos()
+
+    async def listed(self):
+        return await Board(self.state.todos).get(DAEMON, self.subject)
 
     async def next_second(self):
         await let_pass(self.hosted, 1)

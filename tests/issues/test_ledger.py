@@ -21,6 +21,7 @@ from postroom.errors import Forbidden, Invalid, NotFound
 from postroom.issues.effects import DAEMON
 from postroom.issues.ledger.model import Round
 from postroom.issues.ledger.service import Board
+from postroom.issues.ledger.store import Ledger
 from postroom.runners.gates.service import Gates
 from postroom.runners.store import RunStore
 from postroom.verify.evidence.model import Finding
@@ -70,6 +71,20 @@ async def test_further_issues_wait_for_a_merge_and_the_totals_outlive_the_todos(
     assert issue["title"] == "Fix the cart"
     assert issue["evidence"][1]["kind"] == "base_passes"
     assert len(issue["rounds"]) == 1
+
+
+@on_sqlite
+async def test_a_cancelled_round_does_not_replace_the_pull_requests_evidence(talk, hosted, anna):
+    await talk.opened()
+    published = (await talk.listed()).evidence
+    await talk.hold()
+    hosted.comment(talk.ref, "One more thing")
+    [todo] = await talk.look()
+    await anna.request("POST", f"/v1/todos/{todo.id}/cancel")
+    await Ledger(talk.state.database).set_evidence([todo.id], [Finding("check_passes", number=6)], 0)
+    issue = await talk.listed()
+    assert issue.rounds[-1].evidence
+    assert issue.evidence == published
 
 
 @pytest.mark.parametrize("has_replies", [True, False])

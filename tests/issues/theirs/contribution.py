@@ -2,8 +2,6 @@
 
 from issues.publishing.project import FIX, settle
 from issues.talk import Talk
-from postroom.issues.effects import DAEMON
-from postroom.issues.ledger.service import Board
 
 
 class Contribution(Talk):
@@ -37,9 +35,6 @@ class Contribution(Talk):
             await self.poll()
             assert len(await settle(self.post)) == failures
         return await self.todos()
-
-    async def listed(self):
-        return await Board(self.state.todos).get(DAEMON, self.subject)
 
     def files(self, branch=None):
         return self.hosted.files(branch or self.branch)

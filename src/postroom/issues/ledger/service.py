@@ -18,6 +18,7 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 from postroom.runners.gates.model import IssueBudget
 from postroom.runners.status.visibility import Visibility
+from postroom.verify.evidence.model import Finding
 
 PAGE = 25
 CURSOR = r"([0-9]{1,18})-([^\n]*)"
@@ -156,13 +157,18 @@ def _view(entry: LedgerEntry, standing: Standing, work: Sequence[Todo], rounds: 
         is_ready_for_review=standing.state == READY and waits_for == _A_REVIEW,
         todo_id=todo.id if todo else None,
         pull=pull,
-        evidence=next((round.evidence for round in reversed(rounds) if round.evidence), []),
+        evidence=_latest_evidence(rounds),
         rounds=rounds,
         cost_usd=spent.cost_usd,
         unreported_usd=spent.unreported_usd,
         tokens=sum(round.tokens for round in rounds),
         updated_at=entry.updated_at,
     )
+
+
+def _latest_evidence(rounds: Sequence[Round]) -> Sequence[Finding]:
+    """The work of a cancelled round is not published, so its evidence says nothing about the pull request."""
+    return next((round.evidence for round in reversed(rounds) if round.evidence and round.state != "cancelled"), [])
 
 
 def _waits_for(standing: Standing, work: Sequence[Todo]) -> str:

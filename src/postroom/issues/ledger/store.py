@@ -9,7 +9,7 @@ from pydantic_core import to_json
 
 from postroom.core.db import Database, Transaction
 from postroom.issues.ledger.model import LedgerEntry, WaitCause
-from postroom.issues.model import FOLLOW_UPS
+from postroom.issues.model import FOLLOW_UPS, REVIEW
 from postroom.issues.origin import Origin, facts_of
 from postroom.issues.pulls.model import OwnPull, PullState
 from postroom.programs import Usage
@@ -30,7 +30,8 @@ class Ledger:
     async def touch(self, origin: Origin, todo: Todo) -> None:
         """Put an issue at the top of the list. Only its own request says what it is called."""
         facts = facts_of(todo)
-        if todo.kind in FOLLOW_UPS or "follow_up_of" in facts:
+        reviews_our_pull = todo.kind == REVIEW and facts.get("number") != origin.item
+        if todo.kind in FOLLOW_UPS or "follow_up_of" in facts or reviews_our_pull:
             facts = {}
         await self._db.run(
             "ledger.touch",
