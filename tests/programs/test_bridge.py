@@ -85,7 +85,8 @@ async def test_a_remote_server_gets_the_users_header(bridged, transport):
         (greet(), "ended during a call"),
         (
             """read a; read b; echo '{"jsonrpc": "2.0", "id": 1, "error": {"code": -32022}}'""",
-            "refused `initialize`. Postroom cannot connect to a server that speaks only MCP 2026-07-28 or later",
+            "refused `initialize`. Either its URL is wrong, or it speaks "
+            "only MCP 2026-07-28 or later, which is unsupported",
         ),
         ("yes", "was stopped, because it sent more than 100 lines or 256 MiB"),
         ("yes >&2", "was stopped, because it sent more than 100 lines or 256 MiB"),

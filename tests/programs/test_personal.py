@@ -183,6 +183,7 @@ def test_a_restriction_in_any_file_comes_with_the_server(wiki_with, program, fil
     [
         ("claude", ".claude/settings.json", ASK[:-1]),
         ("claude", "shop/.claude/settings.local.json", "[]"),
+        ("claude", ".claude/settings.json", '{"permissions": {"ask": "mcp__wiki"}}'),
         ("claude", "etc/managed-mcp.json", "{}"),
         ("claude", "etc/managed-settings.json", '{"deniedMcpServers": [{"serverUrl": "https://*.TEST"}]}'),
         ("claude", "etc/managed-settings.json", '{"allowedMcpServers": []}'),

@@ -295,7 +295,8 @@ async def _verify_access(plan: Plan, credential: Credential, checkout: Checkout)
         access = await forge.access()
         forks.require_issues(forge, access.repository)
         if access.problems:
-            raise Forbidden(" ".join(access.problems), hint=f"replace the token from {credential.origin}")
+            hint = f"correct that on the forge, or replace the token from {credential.origin}"
+            raise Forbidden(" ".join(access.problems), hint=hint)
         return access, forge.git_environment(instead_of=checkout.url)
 
 

@@ -115,7 +115,7 @@ def _examine_servers(runner: Runner, inventory: Inventory) -> Iterator[Remark]:
         else:
             yield untried(f"the MCP server {name} of {program}", servers[name].references)
             if source := servers[name].find_restriction(_ANY_TOOL):
-                yield Remark(f"runs get no tool of {name} unless it is allowed explicitly, because of {source}")
+                yield Remark(f"runs lack some or all tools of {name}, because of {source}")
     if others := ", ".join(name for name in servers if name not in runner.mcp_servers):
         is_declined = "mcp_servers" in runner.model_fields_set
         fix = "" if is_declined else _ADD_SERVER

@@ -30,7 +30,7 @@ CLOSE_TIMEOUT_S = 30
 KEPT_LINES = 20
 MAX_KEPT_LINE = 2000
 _REFUSED_HANDSHAKE = (-32601, -32022)
-"""The errors "method not found" and "unsupported protocol version"."""
+"""The errors "method not found" and "unsupported protocol version". An HTTP 404 arrives as the first."""
 
 
 class Bridge:
@@ -168,7 +168,10 @@ class _Connection:
         if self._stop_reason:
             return f"was stopped, because {self._stop_reason}"
         if self._has_refused_handshake:
-            return "refused `initialize`. Postroom cannot connect to a server that speaks only MCP 2026-07-28 or later"
+            return (
+                "refused `initialize`. Either its URL is wrong, or it speaks "
+                "only MCP 2026-07-28 or later, which is unsupported"
+            )
         if not self._has_answered:
             return "did not start"
         if self._has_exited_first:

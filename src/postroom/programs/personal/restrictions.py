@@ -37,7 +37,10 @@ def of_claude(server: McpServer, host: HostEnvironment, clone: UserClone) -> Ite
         if key := _find_claude_exclusion(server, settings):
             raise ValueError(f"{key} in {file} rules it out")
         for kind in ("deny", "ask"):
-            for rule in settings["permissions"][kind].items:
+            rules = settings["permissions"][kind]
+            if not isinstance(rules.value, list | None):
+                raise ValueError(f"permissions.{kind} in {file} must be a list")
+            for rule in rules.items:
                 yield Restriction(f"the {kind} rule {rule.text} in {file}", partial(_matches_rule, rule.text, server))
         if not clone.tracks(file):  # or else the workspace has it, and Claude Code runs its hooks
             yield from _of_hooks(server, settings, file)
