@@ -22,7 +22,7 @@ from postroom.git.remotes import list_remotes
 from postroom.git.repository import Repository
 from postroom.programs import Account
 from postroom.runners.configuration.budget import DailyBudget
-from postroom.runners.configuration.environment import Secrets, find_unset, resolve_value
+from postroom.runners.configuration.environment import Secrets, find_unset, lacks_program
 from postroom.runners.configuration.gaps import Gap, find_gaps
 from postroom.runners.configuration.limits import NO_LIMITS, MachineLimits
 from postroom.runners.configuration.variants import (
@@ -286,9 +286,7 @@ def _find_missing(runner: Runner) -> str | None:
     if unset := find_unset(runner.environment):
         return f"the daemon's environment has no variable {unset[0]}"
     executable = runner.wrapper[0] if runner.wrapper else runner.program
-    path = resolve_value(runner.environment.get("PATH", "env:PATH"), os.defpath)
-    is_in_workspace = "/" in executable and not executable.startswith("/")
-    if not is_in_workspace and not shutil.which(executable, path=path):
+    if lacks_program(runner, executable):
         return f"there is no program {executable} on its PATH"
     return None
 

@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -102,6 +103,13 @@ class Secrets:
                 self.files.add(str(file.absolute()))
                 return _COMMENT_OR_PEM_MARKER.sub("", read_text(file)).split()
         return [setting]
+
+
+def lacks_program(runner: "Runner", executable: str) -> bool:
+    """Return whether a run would not find a program. One in the workspace cannot be looked for yet."""
+    path = resolve_value(runner.environment.get("PATH", "env:PATH"), os.defpath)
+    is_in_workspace = "/" in executable and not executable.startswith("/")
+    return not is_in_workspace and not shutil.which(executable, path=path)
 
 
 def resolve_value(value: str, default: str = "") -> str:

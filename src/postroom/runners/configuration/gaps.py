@@ -8,7 +8,7 @@ from postroom.core.checks import TOOLS
 from postroom.core.settings import Runner
 from postroom.detect.model import FailedTrial
 from postroom.git.repository import Git
-from postroom.runners.configuration.environment import Secrets
+from postroom.runners.configuration.environment import Secrets, lacks_program
 from postroom.runners.configuration.variants import commands_of, isolation_of, tried_commands
 from postroom.sandbox import services, toolchain
 from postroom.sandbox.tools import ToolProvider, requests_of
@@ -43,11 +43,18 @@ def find_gaps(runner: Runner, data: Path) -> list[Gap]:
     typos = [Gap(f"{runner.name}: {typo}", fix) for typo in recipe.typos]
     return [
         *_find_unmet(runner, recipe, data),
+        *_find_missing_reviewer(runner),
         *typos,
         *_describe_ci_change(runner, change),
         *_find_overridden(runner, recipe),
         *_find_unchecked(runner, recipe, data),
     ]
+
+
+def _find_missing_reviewer(runner: Runner) -> Iterator[Gap]:
+    if runner.reviewer and not runner.wrapper and lacks_program(runner, runner.reviewer):
+        what = f"{runner.name} has no program {runner.reviewer} on its PATH, so its work is not reviewed"
+        yield Gap(what, f"postroom init --update --reviewer PROGRAM  # in {runner.repository}")
 
 
 def _describe_ci_change(runner: Runner, change: CiChange | None) -> Iterator[Gap]:
