@@ -3,6 +3,7 @@
 import pytest
 
 from engines import on_sqlite
+from processes import until
 from review.cents import BASE, CHANGE, CHECK, FIX, REMARKS, TESTS, answer, write
 from runners.repositories import files, sh
 
@@ -107,3 +108,15 @@ async def test_a_review_without_a_result_is_made_up_for(rig, shop):
     _, run = await rig.finish(await rig.create(subject="cart"))
     assert "+First part" in reviews(rig)[1]
     assert findings(run) == ["The reviewing agent found nothing to report"]
+
+
+async def test_a_crash_in_the_turn_for_the_findings_is_named(rig, shop):
+    run = await work(rig, "exit 7")
+    assert run.warnings == ["The agent's turn for the remarks broke off, so they have no answer: exit code 7"]
+
+
+async def test_a_mistyped_reviewer_is_named_before_any_run(rig):
+    await rig.configure(check="true", reviewer="cluade")
+    await until(lambda: rig.runners.list_runners()[0].gaps)
+    [gap] = rig.runners.list_runners()[0].gaps
+    assert gap.what == "fixer has no program cluade on its PATH, so its work is not reviewed"

@@ -51,6 +51,8 @@ def read_result(result: object) -> Answer:
         return Answer(_as_text(result), [])
     rest = {name: value for name, value in result.items() if name not in _NOT_OF_THE_REVIEW}
     summary = _as_text(rest.pop("summary", None))
+    if not rest and (answer := read_message(summary)):  # it was the reviewer's last message
+        return answer
     entries = rest.pop("remarks", None) or []
     remarks = [_read_remark(entry) for entry in (entries if isinstance(entries, list) else [entries])]
     if rest:

@@ -7,7 +7,9 @@ import pytest
 from engines import on_sqlite
 from issues import agent
 from issues.marks import on
+from issues.publishing.project import settle_rechecks
 from issues.publishing.proxy import serve_proxy
+from postroom.issues.reconciling.rechecks import LONGEST_WAIT_S
 from requirements import require
 from review import cents
 from standins.forges.driver import git
@@ -314,3 +316,50 @@ async def test_a_fork_that_lacks_the_private_index_is_not_checked_or_reviewed(th
     assert f"postroom verify --registry-login={registry.host}" in report
     assert "❌" not in report
     assert (await theirs.listed()).state != "reviewed"
+
+
+async def test_a_review_of_our_pull_request_knows_its_description_and_open_findings(talk, hosted):
+    hosted.commit("main", cents.BASE)
+    reviewer = ["-c", cents.write(cents.TESTS) + cents.answer(cents.REMARKS[:1])]
+    runner = {"check": cents.CHECK, "clean_check": True, "reviewer": "sh", "reviewer_arguments": reviewer}
+    await talk.opened(
+        script=f"{cents.write(cents.CHANGE)}echo Totals are exact.", runner=runner, review_pull_requests=True
+    )
+    before = await talk.listed()
+    talk.script(agent.complete(summary="I read it."))
+    hosted.comment(talk.ref, "@bot review")
+    await talk.rest()
+    assert "The pull request's description\\n\\n> Totals are exact." in prompts(talk)[-1]
+    [review] = posted(talk, "I read it.")
+    assert "(still failing): Cents are lost" in review
+    after = await talk.listed()
+    assert after.title == before.title
+    assert after.url == before.url
+
+
+async def test_an_answer_in_the_last_message_is_tested_too(theirs, hosted):
+    hosted.commit("main", cents.BASE)
+    review = cents.write(cents.TESTS) + cents.answer(cents.REMARKS[:1])
+    await theirs.begin(review, review_pull_requests=True, runner={"check": cents.CHECK, "clean_check": True})
+    hosted.commit("feature", cents.CHANGE)
+    await theirs.ask("@bot review")
+    [(_, _, text)] = hosted.line_comments(theirs.ref)
+    assert "Reproduced by a test" in text
+    assert not posted(theirs, '"remarks"')
+
+
+async def test_a_persons_push_leaves_an_open_finding_in_the_report(talk, hosted, post):
+    hosted.commit("main", cents.BASE)
+    reviewer = ["-c", cents.write(cents.TESTS) + cents.answer(cents.REMARKS[:1])]
+    runner = {"check": cents.CHECK, "clean_check": True, "check_merge": True}
+    await talk.opened(
+        script=cents.write(cents.CHANGE) + "true", runner=runner | {"reviewer": "sh", "reviewer_arguments": reviewer}
+    )
+    head = hosted.commit(talk.branch, {"notes": ""})
+    await talk.rest()
+    await post.let_pass(LONGEST_WAIT_S)
+    await settle_rechecks(post)
+    [pull] = hosted.pulls()
+    assert head in pull.body
+    assert "⚠️ Reproduced by `test_cents.py` before a person's push, and not tested since: Cents are lost" in pull.body
+    assert "were not reviewed, since a person has pushed them" in pull.body

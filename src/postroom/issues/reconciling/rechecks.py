@@ -6,7 +6,7 @@ Evidence stays due until its result is stored, so a crash only repeats the work.
 
 import asyncio
 import logging
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from postroom.core.db import Database
 from postroom.core.settings import Runner
@@ -166,8 +166,24 @@ def _after_check(stored: StoredEvidence, result: RecheckResult, *, base: str) ->
     kept = [finding for finding in block.findings if finding.kind in _NOT_FROM_CHECKS]
     if stored.head != block.commit:  # a person has pushed, so the review and the pictures are out of date
         paths = [path for finding in kept if finding.kind in PAGES for path in finding.paths]
-        was_reviewed = any(finding.kind in REVIEWS for finding in kept)
-        kept = [Finding("pages_pending", paths, len(paths), base=base, commit=stored.tip)] if paths else []
-        if was_reviewed:
-            kept.append(Finding("review_outdated", reason="a person has pushed them"))
+        kept = _outdate([finding for finding in kept if finding.kind in REVIEWS])
+        if paths:
+            kept.append(Finding("pages_pending", paths, len(paths), base=base, commit=stored.tip))
     return block.model_copy(update={"commit": stored.head, "findings": with_review(result.findings, kept)})
+
+
+def _outdate(review: list[Finding]) -> list[Finding]:
+    """Return what remains of a review after a person's push. Its tests run again only in the next run."""
+    remaining = []
+    for finding in review:
+        if finding.kind in ("review_reproduced", "review_untested"):
+            remaining.append(replace(finding, kind="review_untested", line=0))
+        elif finding.kind == "review_example":
+            remaining.append(replace(finding, kind="review_lapsed", reason="it has not run after a person's push"))
+        elif finding.kind in ("review_opinion", "review_remarks", "review_lapsed", "review_unobserved"):
+            remaining.append(replace(finding, is_earlier=True, line=0))
+        elif finding.kind == "review_skipped":
+            remaining.append(finding)
+    if review:
+        remaining.append(Finding("review_outdated", reason="a person has pushed them"))
+    return remaining

@@ -24,11 +24,12 @@ from postroom.issues.start.vetoes import Vetoes, wait_for
 from postroom.issues.store import IssueStore
 from postroom.issues.theirs import starting as theirs
 from postroom.issues.trackers import tracked
+from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.runners.checkout import Checkout
-from postroom.runners.model import StartDecision
+from postroom.runners.model import Section, StartDecision
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
@@ -156,6 +157,9 @@ class Starter:
             their_commit=commit,
             published=[commit],
         )
+        if pull == record.forge.pull:  # the thread of a person's pull request begins with its description
+            section = Section(f"## The pull request's description\n\n{quoted(description.read(pull))}")
+            decision = replace(decision, context=[*decision.context, section])
         decision = await with_target(decision, runner, record, pull.base)
         return await with_failed_checks(decision, poll.forge, record, work, pull)
 

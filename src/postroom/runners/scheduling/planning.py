@@ -147,14 +147,18 @@ def _list_reported_topics(earlier: Sequence[Run]) -> list[list[str]]:
 
 
 def _list_open_findings(earlier: Sequence[Run], *, for_review: bool) -> list[Finding]:
-    """Return the findings whose tests still failed. A review of a pull request goes on from the last such review."""
-    by_file: dict[str, Finding] = {}
+    """Return the findings whose tests still failed. A review of a pull request also follows up on its last ones."""
+    latest: dict[str, Finding] = {}
+    posted: dict[str, Finding] = {}
     for run in earlier:
-        if run.outcome == "done" and (run.is_review or not for_review):
-            by_file |= {finding.test_file: finding for finding in run.evidence}
-        elif run.review and not for_review:
-            by_file |= {finding.test_file: finding for finding in run.review.findings}
-    return [finding for finding in by_file.values() if finding.test_source]
+        if run.outcome == "done":
+            latest |= {finding.test_file: finding for finding in run.evidence}
+        elif run.review:
+            latest |= {finding.test_file: finding for finding in run.review.findings}
+        if for_review and run.is_review and run.outcome == "done":
+            posted |= {finding.test_file: finding for finding in run.evidence}
+    still_open = {finding.test_file: finding for finding in [*posted.values(), *latest.values()] if finding.test_source}
+    return list(still_open.values())
 
 
 def _list_new_opinions(earlier: Sequence[Run]) -> list[Finding]:

@@ -39,6 +39,7 @@ _MISSING_WORK = (
 _AFTER_APPROVAL = """\
 Your plan is approved, so you may now change files. Carry it out, and remove any earlier work on the branch that \
 contradicts it. If you have to depart from it, say so in your result."""
+_ASKED = {"question": "You asked", "plan": "You proposed this plan", "budget": "Postroom asked"}
 RECENT = 5
 """How many earlier attempts or runs a prompt quotes."""
 MAX_PREDECESSORS = 20
@@ -129,8 +130,7 @@ def list_answers(questions: Sequence[Question]) -> list[Section]:
         if question.answer:
             asked = f"You asked: {question.question}"
             account = (question.answered_by or "").split(":", 1)[-1]  # stored as SOURCE:ACCOUNT
-            shown = f"You proposed this plan: {question.question}" if question.kind == "plan" else asked
-            text = f"{shown}\n{account} answered: {question.answer}"
+            text = f"{_ASKED[question.kind]}: {question.question}\n{account} answered: {question.answer}"
             identity = f"{question.asked_at} {asked}\n{question.answered_by} answered: {question.answer}"
             sections[text] = Section(text, identity)
     return list(sections.values())

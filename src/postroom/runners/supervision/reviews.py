@@ -1,7 +1,7 @@
 """The review of a pull request by a run's agent. `work_review.py` has the review of a run's own work."""
 
 from postroom.review import findings, task
-from postroom.review.answer import Remark
+from postroom.review.answer import Remark, read_message
 from postroom.review.reproduction import Reproducer
 from postroom.review.session import ReviewSession
 from postroom.runners.job import Directive, Job
@@ -24,11 +24,16 @@ class PullRequestReview:
         run.prompt = insert_rules(run.prompt, rules) + earlier
         run.news = insert_rules(run.news, rules) + earlier
 
-    def confirm(self, directive: Directive, failure: str) -> list[str]:
-        """Add the findings to the evidence, and return what the reviewer should hear."""
+    def confirm(self, directive: Directive, note: str, failure: str) -> list[str]:
+        """Add the findings to the evidence, and return what the reviewer should hear.
+
+        Without a call of `complete`, the `note` is its last message, which may have the answer.
+        """
         self._observations.phase = "evidence"
-        confirmation = self.session.confirm([Remark(**values) for values in directive.remarks or ()])
-        new = confirmation.findings if directive.outcome else self.session.salvage()
+        answer = None if directive.outcome else read_message(note)
+        remarks = answer.with_tests if answer else [Remark(**values) for values in directive.remarks or ()]
+        confirmation = self.session.confirm(remarks)
+        new = confirmation.findings if directive.outcome or answer else self.session.salvage()
         if failure:
             new.append(findings.of_failure(failure))
         self._observations.evidence = with_review(self._report, [*self.session.earlier, *new])

@@ -103,6 +103,11 @@ class TurnResult:
     missing: tuple[str, ...] = ()
     """The branches of predecessors that the save lacks."""
 
+    @property
+    def has_broken_off(self) -> bool:
+        """Whether the program has crashed or was ended, without a proposal."""
+        return not (self.has_proposed or self.turn.result.succeeded)
+
 
 @dataclass(frozen=True, kw_only=True)
 class Edited:

@@ -128,6 +128,11 @@ class Steps:
                 state, step = next_step(state, result)
                 if isinstance(result, TurnResult) and isinstance(step, Verdict):
                     step = self._blame_base(result, step)
+                elif isinstance(result, TurnResult) and state.before_remarks and result.has_broken_off:
+                    reason = result.turn.cutoff or result.turn.result.note
+                    self._journal.warn(
+                        [f"The agent's turn for the remarks broke off, so they have no answer: {reason}"]
+                    )
             if step.outcome == "done":
                 self._work_review.conclude(self._run)
                 self._take_screenshots()
@@ -191,7 +196,8 @@ class Steps:
             case Observe():
                 return self._observe()
             case Inspect() if self._pull_review:
-                return Inspected(tuple(self._pull_review.confirm(self._heartbeat.directive, step.review_failure)))
+                directive = self._heartbeat.directive
+                return Inspected(tuple(self._pull_review.confirm(directive, step.description, step.review_failure)))
             case Inspect():
                 return self._inspect(step.description)
 

@@ -28,7 +28,10 @@ _AUTHORS_TASK = """
 It speaks to the author, and names the author's tools. Any earlier results are at the end.
 """
 _NEW = "A second agent has reviewed your work. Fix what you agree with, and answer the rest in the result."
-_EARLIER = "## Findings of Postroom's reviews, with their tests\n\nWork on them only if the task asks for that."
+_EARLIER = (
+    "## Findings of Postroom's reviews, with their tests\n\n"
+    "Work on them only if the task asks for that. A later push may have fixed some."
+)
 
 
 class WorkReview:

@@ -168,7 +168,7 @@ class Finding:
     def _review_fields(self, literal: Callable[[str], str], prose: Callable[[str], str]) -> dict[str, str]:
         place = f", at {literal(self.place)}" if self.place else ""
         if self.is_earlier and not self.reply:
-            place += " (still failing)" if self.test_file else " (before the author's last change)"
+            place += " (still failing)" if self.test_file else " (about an earlier version)"
         remark = on_one_line(self.remark)
         if self.kind == "review_reproduced" and self.reason:
             remark += f". {self.reason}"
