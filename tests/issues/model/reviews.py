@@ -62,7 +62,10 @@ class ReviewedPeople(People):
 
     def answer_step(self, step, run):
         """Return what the script does next."""
-        [(todo,)] = self._daemon.sql(f"select todo_id from runs where id = '{run}'")
+        rows = self._daemon.sql(f"select todo_id from runs where id = '{run}'")
+        if not rows:  # a check without a run, such as a recheck
+            return "go"
+        [(todo,)] = rows
         if step == "start":
             return "idle" if todo in self._interrupted and self._random.random() < 0.7 else "go"
         if todo in self._interrupted or self._random.random() > CHANCE:
