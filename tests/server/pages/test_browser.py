@@ -214,7 +214,7 @@ async def test_the_pages_of_runs_are_complete_and_easy_to_read(shift):
     page = await shift.context.new_page()
     faults = watch(page)
     expected = {
-        "runs": ["$0.84 of $5.00", "Paused until", "Login missing or expired"],
+        "runs": ["$0.84 + $0.04 estimated of $5.00", "$4.12 left", "Paused until", "Login missing or expired"],
         "run": ["Read cart.py", "Error File does not exist.", "FAILED test_total", "$0.84", ".env does not exist"],
         "run-diff": ["2 files changed", "cart.py +1 −1", "+- Cart totals are rounded to cents."],
         "run-check": ["sh test.sh passed. 12 passed"],
