@@ -143,9 +143,12 @@ async def test_checks_are_the_latest_result_of_each_name(hosted, forge):
         "test": "failed",
     }
     assert checks["test"].description == "1 failed"
-    assert await forge.log_tail(checks["lint"]) == ""
-    tail = "" if hosted.kind == "gitea" else "[earlier output omitted]\nxxxFAILED\n"
-    assert await forge.log_tail(checks["test"], size=20) == tail
+    assert await forge.failure_report(checks["lint"]) == ""
+    report = await forge.failure_report(checks["test"])
+    if hosted.kind == "gitea":
+        assert report == ""
+    else:
+        assert report.endswith("xxxFAILED")
 
 
 async def test_locked_and_archived_are_named(hosted, forge):

@@ -21,7 +21,7 @@ async def test_a_fine_grained_token_reads_failed_jobs_through_actions(github):
     async with github.connect() as forge:
         [check] = await forge.checks(sha)
         assert check.state == "failed"
-        assert await forge.log_tail(check) == "1 failed"
+        assert await forge.failure_report(check) == "1 failed"
         assert "only pushing was verified" in (await forge.access()).warnings[0]
     async with github.connect("read-only") as forge:
         assert "cannot write" in (await forge.access()).problems[0]

@@ -150,7 +150,7 @@ async def test_an_unavailable_log_is_a_notice_and_no_error(status):
     check = Check(id="run:1", name="unit", state="failed", description="", url="", job_id=1)
     with serve(lambda _: Reply(status, HTML)) as storage:
         async with answering(lambda _: Reply(302, headers={"location": storage})) as forge:
-            assert "could not be downloaded" in await forge.log_tail(check)
+            assert "could not be downloaded" in await forge.failure_report(check)
 
 
 async def test_the_token_is_never_posted(github):

@@ -6,7 +6,6 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from postroom.core.markup import plain
 from postroom.forges import logs
 from postroom.forges.errors import BadResponse, Denied, ForgeError, Missing, RateLimited
 from postroom.forges.http import Http
@@ -26,12 +25,6 @@ class Ci(ABC):
     @abstractmethod
     async def results(self, sha: str, pull: int | None) -> CheckResults: ...
 
-    async def log_tail(self, check: Check, size: int) -> str:
-        log, notice = await self._log(check, size + 1)
-        if len(log) > size:
-            notice = logs.EARLIER
-        return notice + plain(log[-size:].decode("utf-8-sig", errors="replace"))
-
     async def failure_report(self, check: Check, size: int) -> str:
         try:
             annotations = await self._annotations(check)
@@ -39,30 +32,30 @@ class Ci(ABC):
             raise
         except ForgeError:
             annotations = []
-        log, notice = await self._log(check, SEARCHED_BYTES)
+        log, notice = await self._log(check)
         text = await asyncio.to_thread(self._failure, log.decode("utf-8-sig", errors="replace"))
         if len(log) == SEARCHED_BYTES:
             text = logs.EARLIER + text.partition("\n")[2]
         return logs.report(annotations, notice or text, size)
 
-    async def _log(self, check: Check, size: int) -> tuple[bytes, str]:
+    async def _log(self, check: Check) -> tuple[bytes, str]:
         """Return the end of a log, or a notice. A firewall before the logs' host must not stall polling."""
         if check.job_id is None:
             return b"", ""
         try:
-            return await self._await_log(check, size), ""
+            return await self._await_log(check), ""
         except RateLimited:
             raise
         except ForgeError as error:
             is_owed = (check.ended_at and check.ran) or not isinstance(error, Missing | Denied | BadResponse)
             return b"", f"[the log could not be downloaded: {error}]" if is_owed else ""
 
-    async def _await_log(self, check: Check, size: int) -> bytes:
+    async def _await_log(self, check: Check) -> bytes:
         age_s = (self._http.date - check.ended_at).total_seconds() if check.ended_at and check.ran else LOG_WAIT_S
         deadline, pause_s = time.monotonic() + LOG_WAIT_S - max(age_s, 0), 0.1
         while True:
             try:
-                return await self._http.tail(self._log_path(check), size)
+                return await self._http.tail(self._log_path(check), SEARCHED_BYTES)
             except ForgeError as error:
                 if error.status != 404 or time.monotonic() >= deadline:
                     raise

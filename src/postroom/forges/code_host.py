@@ -122,10 +122,6 @@ class CodeHost(ABC):
     async def failure_report(self, check: Check, *, size: int = 8000) -> str:
         """Return a check's annotations and the failure in its log, in at most `size` bytes. Raises only RateLimited."""
 
-    @abstractmethod
-    async def log_tail(self, check: Check, *, size: int = 16_000) -> str:
-        """Return the last `size` bytes of a check's log, "" if it writes none, or a notice if the download fails."""
-
     # Git
 
     async def branch_head(self, branch: str) -> str:

@@ -171,9 +171,6 @@ class Forge(Tracker, CodeHost):
     async def failure_report(self, check: Check, *, size: int = 8000) -> str:
         return await self._ci.failure_report(check, size)
 
-    async def log_tail(self, check: Check, *, size: int = 16_000) -> str:
-        return await self._ci.log_tail(check, size)
-
     # Comments
 
     async def find_comment(self, ref: Ref, marker: str) -> Comment | None:

@@ -12,7 +12,7 @@ from pathlib import Path
 from postroom.core.markup import marker_of, with_marker
 from postroom.forges import errors
 from postroom.forges.attachments import MAX_BYTES, UUID, Attachments
-from postroom.forges.ci import Ci
+from postroom.forges.ci import SEARCHED_BYTES, Ci
 from postroom.forges.forge import Forge
 from postroom.forges.history import Line, comment_activities, comments_of
 from postroom.forges.http import Usage
@@ -379,8 +379,8 @@ class _Ci(Ci):
             checks.append(check)
         return CheckResults(checks=checks, refused=())
 
-    async def _await_log(self, check, size):
-        return self._logs[check.id].encode()[-size:]
+    async def _await_log(self, check):
+        return self._logs[check.id].encode()[-SEARCHED_BYTES:]
 
 
 class _Attachments(Attachments):
