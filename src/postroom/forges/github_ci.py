@@ -55,7 +55,6 @@ class _Job:
     suite: int | None
     app: str
     cancelled: bool
-    annotations: int
     check: Check
 
 
@@ -218,8 +217,8 @@ def _read_job(raw: Any, run: _Run | None = None) -> _Job:
         ended_at=raw.get("completed_at"),
     )
     suite = run.suite if run else (raw["check_suite"] or {}).get("id")
-    cancelled, annotations = raw["conclusion"] == "cancelled", int(output.get("annotations_count", 0))
-    return _Job(id=int(raw["id"]), suite=suite, app=app, cancelled=cancelled, annotations=annotations, check=check)
+    cancelled = raw["conclusion"] == "cancelled"
+    return _Job(id=int(raw["id"]), suite=suite, app=app, cancelled=cancelled, check=check)
 
 
 def _never_started(job: Any) -> bool:

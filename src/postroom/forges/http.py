@@ -47,7 +47,6 @@ class Usage:
     """Counts of responses, and the quota that the forge last reported."""
 
     requests: int = 0
-    not_modified: int = 0
     quota: Quota | None = None
 
 
@@ -299,7 +298,6 @@ class Http:
             self._resume_at = time.monotonic() + response.wait_s + 1
             response = await self._within_limit(request, name=name, tail=tail)
         if cached and response.status == 304:
-            self.usage.not_modified += 1
             merged = cached.headers.copy()
             merged.pop("date", None)
             merged.update(response.headers)

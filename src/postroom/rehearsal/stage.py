@@ -28,7 +28,7 @@ MARK = "REHEARSAL_OF_POSTROOM"
 TOKEN = "POSTROOM_REHEARSAL_TOKEN"
 """The variable for a token that no setting refers to. No file gets it."""
 PYTHON = [sys.executable, "-P", "-m"]
-START_S, STOP_S = 60, 20
+START_S = 60
 
 
 class Stage:

@@ -29,7 +29,7 @@ async def test_a_later_push_keeps_the_rounds_and_a_merge_is_final(post):
     pull = await pulls.record(replace(PULL, repository="acme/shop", head="b2"))
     assert pull.head == "b2"
     assert pull.rounds == 2
-    assert await pulls.list_open() == await pulls.list_open("github", "ACME/shop") == [pull]
+    assert await pulls.list_open() == [pull]
     assert await pulls.by_head("github", "acme/shop", commit="b2") == pull
     assert await pulls.by_head("github", "acme/shop", commit="a1") is None
 

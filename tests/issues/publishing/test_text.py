@@ -6,12 +6,11 @@ from types import SimpleNamespace
 import pytest
 from markdown_it import MarkdownIt
 
-from postroom.core.markup import MAX_BODY
+from postroom.core.markup import MAX_BODY, defuse
 from postroom.issues import results
 from postroom.issues.publishing import description, evidence, wording
 from postroom.issues.start.admission import name_branch
 from postroom.review.handover import with_reply
-from postroom.runners.workspaces.commits import defuse
 from postroom.verify.evidence.model import Finding
 
 

@@ -29,7 +29,7 @@ limit 1;
 
 -- name: list_open
 select * from pull_requests
-where state = 'open' and :source in ('', source) and lower(:repository) in ('', lower(repository))
+where state = 'open'
 order by created_at, number;
 
 -- name: lock

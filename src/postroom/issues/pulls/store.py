@@ -28,9 +28,9 @@ class OwnPulls:
         rows = await self.db.run("pulls.by_head", source=source, repository=repository, branch=branch, head=commit)
         return _first(rows)
 
-    async def list_open(self, source: str = "", repository: str = "") -> list[OwnPull]:
-        """Return the open pull requests, oldest first. An empty argument matches all."""
-        return [OwnPull(*row) for row in await self.db.run("pulls.list_open", source=source, repository=repository)]
+    async def list_open(self) -> list[OwnPull]:
+        """Return the open pull requests, oldest first."""
+        return [OwnPull(*row) for row in await self.db.run("pulls.list_open")]
 
     async def lock(self, pull: OwnPull) -> OwnPull:
         """Return the current row, which no other transaction can change until this one ends."""

@@ -5,15 +5,13 @@ A run's commits are provisional: some are checkpoints that Postroom made of what
 
 import os
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from postroom.core.markup import defuse
 from postroom.git import objects
 from postroom.git.authorship import Committer, GitIdentity
 from postroom.git.repository import DOMAIN, Git, Repository
-
-__all__ = ["Rewrite", "defuse", "defuse_commits"]
 
 _SIGNATURE = re.compile(r"\ngpgsig.*(?:\n .*)*")
 _FORMAT = "%H%x00%T%x00%P%x00%an%x00%ae%x00%ad%x00%ce%x00%B"
@@ -88,14 +86,6 @@ class Rewrite:
         if len(parents) == 1 and like.is_checkpoint and not self.git("diff-tree", parents[0], like.tree):
             return parents[0]
         return self.committer.commit(like.tree, parents, defuse(message, self.issue), author=author, date=like.date)
-
-
-def defuse_commits(git: Git, commit: str, *, published: Iterable[str], issue: str) -> str:
-    """Return a commit with the same files whose unpublished history mentions nobody and closes no other issue."""
-    new: dict[str, str] = {}
-    for unpublished in _read(git, commit, list(published)):
-        new[unpublished.id] = _defuse_commit(git, unpublished.id, new, issue)
-    return new.get(commit, commit)
 
 
 def _defuse_commit(git: Git, id: str, new: Mapping[str, str], issue: str) -> str:

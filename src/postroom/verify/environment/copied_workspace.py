@@ -29,7 +29,6 @@ class CopiedWorkspace:
     def __init__(self, folder: Path, *, clone: Path, source: Repository, installed: Installed, commit: str) -> None:
         """`source` has the commits, of which `commit` is that of the clone's files."""
         self.folder = folder
-        self._source = source
         self._installed = installed
         self._own_commit = commit
         self._commit = commit

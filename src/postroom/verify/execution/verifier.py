@@ -86,12 +86,12 @@ class Verifier(RecipeExecutor):
         self.store(commit, verification)
         return verification
 
-    def verify_base(self, commit: str, *, name: str = "the base", only: Selection | None = None) -> Verification:
+    def verify_base(self, commit: str, *, only: Selection | None = None) -> Verification:
         """Run whole checks on the base. Failed tests must be seen twice, since later evidence builds on them."""
         for check in self._select(only):
-            self._renew_failure(commit, check, name)
-        self._complete(commit, only, lambda missing: self.run_to_end(commit, name=name, only=missing))
-        return self.verify_twice(commit, name=name, only=only)
+            self._renew_failure(commit, check)
+        self._complete(commit, only, lambda missing: self.run_to_end(commit, name="the base", only=missing))
+        return self.verify_twice(commit, name="the base", only=only)
 
     def verify_twice(self, commit: str, *, name: str, only: Selection | None = None) -> Verification:
         """Like `verify`, but a failure that may be flaky counts only if a second run shows it too."""
@@ -130,7 +130,7 @@ class Verifier(RecipeExecutor):
             entry = replace(verification, results={name: result}, follows=follows[name], earlier_checks=earlier)
             self.results.put(self.key(commit, name, selection[name]), entry)
 
-    def _renew_failure(self, commit: str, check: str, name: str) -> None:
+    def _renew_failure(self, commit: str, check: str) -> None:
         """Let an expired failure count again if its test files still fail in the same way."""
         key = self.key(commit, check)
         entry = self.results.get_expired(key)
@@ -141,7 +141,7 @@ class Verifier(RecipeExecutor):
         files = sorted({file for file, _, _ in failures})
         if not (old.is_watched and old.is_runner_alone and files and all(files)):
             return
-        now = self.verify(commit, name=f"the failing test files of {name}", only={check: files})
+        now = self.verify(commit, name="the failing test files of the base", only={check: files})
         if flaky.count_failures(now.results[check]) == failures:
             self.results.hold(key, entry)
 
