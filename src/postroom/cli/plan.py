@@ -80,10 +80,10 @@ def list_plans(**wanted: Any) -> None:
 
 
 @plan.command()
-@click.argument("id", type=Id("plan"))
-def show(id: str) -> None:
-    """Show a plan as a tree. A todo's id shows the graph that it belongs to."""
-    show_graph(id)
+@click.argument("id", type=Id("plan"), required=False)
+def show(id: str | None) -> None:
+    """Show a plan as a tree, by default the newest. A todo's id shows the graph that it belongs to."""
+    show_graph(_find_newest() if id is None else id)
 
 
 @plan.command()
@@ -96,6 +96,13 @@ def cancel(id: str) -> None:
 def show_graph(id: str) -> None:
     """Print the tree of a plan or todo."""
     _show(call("GET", f"/v1/plans/{id}"))
+
+
+def _find_newest() -> str:
+    plans = call("GET", "/v1/plans", limit=1)["plans"]
+    if not plans:
+        raise NotFound("there is no plan yet", hint="postroom todo list")
+    return str(plans[0]["id"])
 
 
 def _read(file: str, most: int) -> str:

@@ -197,3 +197,10 @@ def test_a_missing_option_is_in_the_hint(importer):
 )
 def test_a_value_of_the_wrong_type_is_explained(importer, steps, advice):
     assert advice in importer("plan.json", {"title": "Cards", "steps": steps}, run=refuse)
+
+
+def test_without_an_id_the_newest_plan_is_shown(importer):
+    assert "there is no plan yet" in refuse(importer.data, "plan", "show")
+    importer("shop.json", {"title": "Check the shop", "steps": [TEST]})
+    importer("blog.json", {"title": "Check the blog", "steps": [TEST]})
+    assert "Check the blog" in postroom(importer.data, "plan", "show")
