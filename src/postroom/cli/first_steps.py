@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from postroom.core.address import ADMIN_TOKEN, data_folder
 from postroom.errors import Unavailable
 
-ADVICE = "postroom init  # in your repository; for the queue alone: postroom serve"
+ADVICE = "postroom init  # for issues; for an agent in this terminal: postroom run; for the queue alone: postroom serve"
 
 
 def is_first_use() -> bool:
