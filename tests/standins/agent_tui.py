@@ -11,6 +11,7 @@ import codecs
 import json
 import os
 import select
+import subprocess
 import sys
 import termios
 import time
@@ -30,6 +31,7 @@ class Tui:
         self.draft = ""
         self.transcript: list[str] = ["Welcome to the stand-in"]
         self.question = "Do you want to proceed?"
+        self.model = ""  # a command that gets each prompt
         self.working = self.dialog = self.starting = self.deaf = self.ended = False
         vars(self).update(json.loads(attributes))
 
@@ -96,6 +98,14 @@ class Tui:
             self.transcript.append(f"❯ {self.draft}")
             self.draft = ""
             self.note(sent=sent)
+            if self.model:
+                self.work(sent)
+
+    def work(self, prompt: str) -> None:
+        self.working = True
+        self.draw()
+        subprocess.run([self.model, prompt], stdin=subprocess.DEVNULL, check=True)
+        self.working = False
 
     def rows(self, columns: int, height: int) -> list[str]:
         rule = "─" * columns

@@ -2,116 +2,110 @@
 
 import os
 import re
-import subprocess
-import sys
-import time
 from pathlib import Path
 
 import pytest
 
 import reference_settings
-from patience import PATIENCE_S
 from postgres import find_programs
-from processes import free_port
 from requirements import require
+from system.reader import Reader
 
 ROOT = Path(__file__).parents[2]
-PAGES = [page for page in (ROOT / "README.md", *sorted(ROOT.glob("docs/*/*.md"))) if "```console" in page.read_text()]
-SELF_CONTAINED = ("README.md", "agents.md")
+PAGES = [page for page in sorted(ROOT.glob("docs/*/*.md")) if "```console" in page.read_text()]
+SELF_CONTAINED = ("agents.md", "lead.md")
 """The pages that begin on a new machine. The others may assume a daemon."""
+SHOP = {
+    ".gitignore": "__pycache__\n.venv\n",
+    "cart.py": "def total(prices):\n    return sum(prices)\n",
+    "test_cart.py": """import unittest
+from cart import total
+class Cart(unittest.TestCase):
+    def test_total(self): self.assertEqual(total([1, 2]), 3)
+""",
+}
+WAITS = {
+    "sleep 8h": "until postroom runner runs | grep -q done; do sleep 1; done",
+    "$ postroom plan show\n": "$ until postroom plan list | grep -q done; do sleep 1; done; postroom plan show\n",
+}
+"""Where a reader waits for agents."""
 
 
-class Desk:
-    """Somebody at terminals in tmux, with a home that has nothing but the project `shop`."""
-
-    def __init__(self, home: Path) -> None:
-        self.home = home
-        self.terminal = ""
-        for folder in ("bin", "agent", "shop"):
-            (home / folder).mkdir()
-        (home / "agent/claude").symlink_to(ROOT / "tests/standins/agent_tui.py")
-        (home / "bin/claude").symlink_to(ROOT / "tests/standins/claude.sh")
-        (home / "bin/codex").symlink_to("/bin/true")
-        self.programs = f"{home / 'bin'}:{Path(sys.executable).parent}"
-        path = f"{self.programs}:{os.environ['PATH']}"
-        self.environment = {"HOME": str(home), "PATH": path, "LC_ALL": "C.UTF-8", "TERM": "screen", "PAGER": "cat"}
-        commit = "git init -q; git -c user.name=ann -c user.email=ann@shop commit -q --allow-empty -m first"
-        subprocess.run(commit, shell=True, cwd=home / "shop", env=self.environment, check=True)
-
-    def tmux(self, *words: str) -> str:
-        command = ["tmux", "-u", "-f", "/dev/null", "-S", str(self.home / "tmux"), *words]
-        return subprocess.check_output(command, env=self.environment, text=True, timeout=PATIENCE_S).strip()
-
-    def read(self) -> str:
-        """Return what this terminal has shown, without colours."""
-        log = self.home / self.terminal
-        return re.sub(r"\x1b\[[\d;?]*[A-Za-z]|\r", "", log.read_text(errors="replace") if log.is_file() else "")
-
-    def type(self, command: str, expected: str) -> None:
-        """Type a command and compare its output. After one that stays, like the daemon, go on in another terminal."""
-        if not self.read().endswith("$ "):
-            shell = f"read _; cd {self.home}/shop; PS1='$ ' exec bash --noprofile --norc --noediting"
-            self.terminal = self.tmux("new-session", "-d", "-x", "80", "-P", "-F", "#{pane_id}", shell)
-            self.tmux("pipe-pane", "-t", self.terminal, f"cat > {self.home}/{self.terminal}")
-            self.tmux("send-keys", "-t", self.terminal, "Enter")
-        while not self.read().endswith("$ "):
-            time.sleep(0.02)
-        before, output, changed_at = len(self.read()), "", time.monotonic()
-        self.tmux("send-keys", "-t", self.terminal, "-l", f"{command}\n")
-        while time.monotonic() < changed_at + 20:
-            time.sleep(0.02)
-            if output != (output := self.read()[before:].partition("\n")[2]):
-                changed_at = time.monotonic()
-            has_ended = f"\n{output}".endswith("\n$ ")
-            is_quiet = expected and time.monotonic() > changed_at + 1
-            if (has_ended and fit(expected, output[:-2])) or (is_quiet and fit(f"{expected.strip()}…", output)):
-                return
-            if has_ended:
-                break
-        pytest.fail(f"$ {command}\n{output}\n--- but the page shows:\n{expected}")
+@pytest.fixture
+def reader(tmp_path_factory):
+    require("tmux")
+    require("git")
+    reader = Reader(tmp_path_factory.mktemp("home"))
+    yield reader
+    reader.close()
 
 
-def fit(expected: str, output: str) -> bool:
-    """Compare an output with a page, where … stands for anything, and next steps and spaces may be left out."""
-    texts = [re.sub(r"^  next: .*\n?", "", text, flags=re.MULTILINE).strip() for text in (expected, output)]
-    expected, output = ("\n".join(" ".join(line.split()) for line in text.splitlines()) for text in texts)
-    return re.fullmatch(re.escape(expected).replace("…", ".*"), output, re.DOTALL) is not None
+def make_shop(reader):
+    reader.run("git init -qb main shop")
+    for name, text in SHOP.items():
+        (reader.home / "shop" / name).write_text(text)
+    reader.run("cd shop; git add .; git commit -qm first")
+
+
+def read_page(page):
+    text = page.read_text()
+    for shown, typed in WAITS.items():
+        text = text.replace(shown, typed)
+    return text
+
+
+def read_way_in(heading):
+    [section] = [section for section in read_page(ROOT / "README.md").split("\n## ") if section.startswith(heading)]
+    return section
 
 
 @pytest.mark.journey
 @pytest.mark.matrix
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
-def test_a_page_shows_what_happens(
-    page: Path, tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest
-) -> None:
-    text = page.read_text().replace("sleep 8h", "until postroom runner runs | grep -q done; do sleep 1; done")
-    for program in ("tmux", "git", *(["curl"] if "$ curl" in text else [])):
-        require(program)
-    home = tmp_path_factory.mktemp("home")
-    desk = Desk(home)
-    for port, setting in {"7373": "POSTROOM_PORT", "7374": "POSTROOM_HOOKS_PORT"}.items():
-        desk.environment[setting] = str(free_port())
-        text = text.replace(port, desk.environment[setting])
+def test_a_page_shows_what_happens(page, reader, request):
+    text = read_page(page)
+    if "$ curl" in text:
+        require("curl")
     if "postgresql:///" in text:
         server = request.getfixturevalue("postgres")
-        desk.environment |= {"PGHOST": server.partition("host=")[2], "PGUSER": "postgres"}
-        desk.environment["PATH"] = f"{desk.programs}:{find_programs()}:{os.environ['PATH']}"
-    try:
-        if page.name not in SELF_CONTAINED and "$ postroom serve" not in text:
-            desk.type("postroom serve", "Postroom listens")
-        for file, block in re.findall(r"^```\w+ ?(\S*)\n(.*?)^```$", text, re.MULTILINE | re.DOTALL):
-            if file:
-                file = file.replace("~", str(home))
-                Path(file).parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-                with open(file, "a") as saved:
-                    saved.write(block)
-                time.sleep(1.5 if "toml" in file else 0)  # the daemon looks at its settings each second
-            for command, expected in re.findall(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", block, re.MULTILINE):
-                desk.type(command, expected)
-    finally:
-        desk.tmux("kill-server")
-        if page.name in SELF_CONTAINED:
-            subprocess.run(["postroom", "serve", "--stop"], env=desk.environment, timeout=PATIENCE_S, check=True)
+        reader.environment |= {"PGHOST": server.partition("host=")[2], "PGUSER": "postgres"}
+        reader.environment["PATH"] = f"{reader.programs}:{find_programs()}:{os.environ['PATH']}"
+    make_shop(reader)
+    if page.name not in SELF_CONTAINED and "$ postroom serve" not in text:
+        reader.type("postroom serve", "Postroom listens")
+    reader.follow(text)
+
+
+@pytest.mark.journey
+@pytest.mark.matrix
+def test_the_readmes_team_leaves_a_branch_that_passes_in_a_fresh_clone(reader):
+    make_shop(reader)
+    reader.follow(read_way_in("A team in your terminal"))
+    assert "3 passed" in reader.run("git clone -qb gift-cards shop fresh; cd fresh; pytest -q")
+
+
+@pytest.mark.journey
+@pytest.mark.matrix
+def test_the_readmes_task_becomes_a_pull_request(reader, gitea):
+    gitea.commit("main", SHOP)
+    gitea.clone(reader.home / "shop")
+    reader.environment["GITEA_TOKEN"] = gitea.tokens["bot"]
+    reader.follow(read_way_in("A labelled issue"))
+    [pull] = [pull for pull in gitea.pulls() if pull.state == "open"]
+    assert "1 test passes" in pull.body
+
+
+@pytest.mark.journey
+@pytest.mark.matrix
+def test_the_readmes_check_needs_no_daemon(reader):
+    make_shop(reader)
+    reader.run("""
+        cd shop; git switch -qc empty-cart
+        sed -i 's/sum(prices)/sum(prices) or None/' cart.py
+        echo '    def test_empty_cart(self): self.assertIsNone(total([]))' >> test_cart.py
+    """)
+    reader.follow(read_way_in("A check of your own branch"))
+    assert not (reader.home / ".local/share/postroom/admin-token").exists()
 
 
 def prose(page):

@@ -1,0 +1,49 @@
+#!/usr/bin/env python
+"""What the stand-in for Claude Code does with a prompt when it is the lead or a worker of the manual.
+
+It follows Postroom's skill through the command line. Usage: teammate.py PROMPT
+"""
+
+import json
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+PLAN = {
+    "title": "Gift cards",
+    "steps": [
+        {"ref": "cards", "title": "Store gift cards", "assignee": "ann"},
+        {"ref": "pay", "title": "Pay with a card", "assignee": "bob"},
+        {"ref": "merge", "title": "Merge and test", "assignee": "lead", "after": ["cards", "pay"]},
+    ],
+}
+MODULE = "def amount():\n    return 1\n"
+TEST = "import {name}\n\n\ndef test_{name}():\n    assert {name}.amount() == 1\n"
+
+
+def run(command, stdin=""):
+    return subprocess.run(command, shell=True, input=stdin, capture_output=True, text=True, check=True).stdout
+
+
+def do_step(id):
+    todo = json.loads(run(f"postroom todo claim {id} --json"))
+    if todo["after"]:
+        run(f"git switch -c gift-cards && {todo['merge_command']}")
+    else:
+        name = todo["title"].split()[-1]
+        Path(f"{name}.py").write_text(MODULE)
+        Path(f"test_{name}.py").write_text(TEST.format(name=name))
+        run(f"git add . && git commit -m {name}")
+    run(f"postroom todo complete {id}")
+
+
+def react(prompt):
+    if prompt.startswith("Lead ann and bob"):
+        run("postroom todo import - --queue inbox --notify", json.dumps(PLAN))
+    elif notice := re.search(r"(td_[\w-]+).*claim", prompt, re.DOTALL):
+        do_step(notice[1])
+
+
+if __name__ == "__main__":
+    react(sys.argv[1])
