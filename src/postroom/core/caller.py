@@ -35,7 +35,7 @@ SESSIONS = {
 }
 """Where programs say which session a command belongs to, and what makes the id unique among all programs."""
 LAUNCH = "POSTROOM_LAUNCH_ID"
-"""Set by `postroom run`. Tells an inherited POSTROOM_AGENT from one that the user has set."""
+"""Set by `postroom run`, as PID-RANDOM. Tells an inherited POSTROOM_AGENT from one that the user has set."""
 ASKS_PERMISSION = "POSTROOM_ASKS_PERMISSION"
 """Set by `postroom run` for a Claude Code with permission prompts. Its hooks say that only from the first prompt on."""
 
@@ -86,7 +86,7 @@ def become_agent(program: str) -> None:
     started_by, started_as = os.getpid(), program
     for variable in (*SESSIONS, ASKS_PERMISSION):
         os.environ.pop(variable, None)
-    os.environ[LAUNCH] = os.urandom(8).hex()
+    os.environ[LAUNCH] = f"{os.getpid()}-{os.urandom(8).hex()}"
     headers.cache_clear()
 
 
@@ -95,7 +95,7 @@ def identify(parent: int, here: str, environment: Mapping[str, str]) -> tuple[li
 
     The process is known by its parent, its folder and its environment.
     """
-    program, name = find_program(parent)
+    program, name = find_program(parent, environment.get(LAUNCH, ""))
     sessions = {key: prefix + environment[key] for key, prefix in SESSIONS.items() if environment.get(key)}
     if name not in ("", "opencode"):  # another program, started from an opencode session
         sessions.pop("OPENCODE_SESSION_ID", None)
@@ -112,12 +112,17 @@ def identify(parent: int, here: str, environment: Mapping[str, str]) -> tuple[li
     return ids, (program and read_directory(program.pid)) or here, name
 
 
-def find_program(pid: int) -> tuple[Process | None, str]:
-    """Return the nearest known agent program from this process upwards, and its name."""
+def find_program(pid: int, launch: str = "") -> tuple[Process | None, str]:
+    """Return the nearest known agent program from this process upwards, and its name.
+
+    The search ends at the process of the launch, since a program above that one is another agent.
+    """
     if started_by != os.getpid():
         for process in lineage(read_process(pid)):
             if name := program_name(process):
                 return process, name
+            if launch.startswith(f"{process.pid}-"):
+                break
     return read_process(started_by) if started_by else None, started_as
 
 

@@ -100,6 +100,19 @@ async def test_run_starts_a_program_as_a_new_agent(post, anna):
     assert (await anna.get("td_job")).owner == "shop"
 
 
+@on_sqlite
+async def test_a_script_that_an_agent_program_starts_with_run_keeps_its_name(post, anna, tmp_path):
+    await anna.create("builds", "Build", id="td_job")
+    claude = tmp_path / "claude"
+    claude.write_text('"$@"; exit')
+    postroom = [sys.executable, "-m", "postroom"]
+    script = f"{sys.executable} -m postroom todo claim td_job; exit"
+    command = ["sh", claude, *postroom, "run", "--name", "shop", "--", "sh", "-c", script]
+    environment = os.environ | {"POSTROOM_DATA": str(post.settings.data), "TMUX": ""}
+    await asyncio.to_thread(subprocess.run, command, env=environment, check=True, timeout=PATIENCE_S)
+    assert (await anna.get("td_job")).owner == "shop"
+
+
 async def test_attach_lists_the_waiting_messages_and_detach_keeps_them(post):
     async def say(line):
         code, output, errors = await run_command(post, *line.split())
