@@ -13,7 +13,7 @@ unexport PYTHONDONTWRITEBYTECODE
 help: ## List the usual targets; CONTRIBUTING.md has the specialized ones
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
-demo: .venv/runtime ## Take an issue to a checked branch, despite an agent crash and a daemon crash
+demo: .venv/runtime ## Watch scripted agents make a tested branch and a pull request (under a minute)
 	@$(BIN)/postroom demo $(ARGS)
 
 test: test-setup ## Run the cheap tests and one story of each file, on SQLite (about six minutes)

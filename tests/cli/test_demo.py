@@ -13,6 +13,26 @@ import pytest
 from patience import PATIENCE_S
 from requirements import require
 
+STORY = [
+    "These agents are scripts",
+    'lead       splits "Finish the checkout" into a plan of 3 steps',
+    'ann        claims "Add discounts"',
+    'bob        claims "Add shipping"',
+    'bob → ann  "Are you changing cart.py?',
+    'ann → bob  "Yes',
+    'returns "Add shipping" to the queue: bob has gone',
+    "sends it back: Test::test_ten_percent_off fails",
+    "2 tests pass on agent/ann",
+    'bob        restarts, and claims "Add shipping"',
+    "2 tests pass on agent/bob",
+    "Tested: the branch agent/lead has the work of all steps",
+    "without Postroom: Ran 3 tests",
+    "The fixer is a script",
+    "the same run goes on",
+    "in a clean checkout",
+    "✅ `Test::test_empty_cart` fails without the fix",
+]
+
 
 @pytest.fixture
 def path(tmp_path):
@@ -23,10 +43,15 @@ def path(tmp_path):
     return str(tmp_path)
 
 
-def start(folder: Path, path: str) -> subprocess.Popen[str]:
-    command = [sys.executable, "-m", "postroom", "demo"]
-    environment = os.environ | {"TMPDIR": str(folder), "PATH": path, "COLUMNS": "80", "HOME": str(folder / "home")}
-    return subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True)
+def start(folder: Path, path: str, *arguments: str) -> subprocess.Popen[str]:
+    """Start the demo as a terminal would, among variables that lead to the user's daemon and repository."""
+    command = [sys.executable, "-m", "postroom", "demo", *arguments]
+    environment = os.environ | {"TMPDIR": str(folder), "PATH": path, "DISPLAY": "", "WAYLAND_DISPLAY": ""}
+    for name in ("HOME", "XDG_DATA_HOME", "POSTROOM_DATA", "GIT_DIR"):
+        environment[name] = str(folder / name)
+    return subprocess.Popen(
+        command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, process_group=0
+    )
 
 
 def processes(folder: Path) -> list[str]:
@@ -41,32 +66,48 @@ def short_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.mark.journey
-def test_a_todo_survives_two_kills(short_path: Path, path: str) -> None:
+def test_a_team_gets_to_a_tested_branch_and_an_issue_to_a_pull_request(short_path: Path, path: str) -> None:
     demo = start(short_path, path)
-    said, _ = demo.communicate(timeout=PATIENCE_S)
-    assert demo.returncode == 0
-    trace = re.findall(r"^[\d:]{8}  (\w+) +(\S+)", said.partition("$ postroom trace")[2], re.MULTILINE)
-    assert [what for what, _ in trace] == ["received", "created", "claimed", "ran", "failed", "claimed", "ran", "done"]
-    assert re.search(r"are scripts.*KILL.*fails: AssertionError.*KILL.*passes.*\+    return round\(sum\(", said, re.S)
-    assert "with and without the fix" not in " ".join(said.split())
-    assert "- ✅ `tests`: 3 tests pass\n- ✅ `Cart::test_empty_cart` fails without" in said
-    assert "✅ Fixed after a review, and `test_cents.py` now passes" in said
-    assert re.search(r"in a clean checkout\n\n- ⚠️ Tests cover 1 of 2 changed lines. Not run: `cart.py:", said)
-    assert max(map(len, said.splitlines())) <= 80
-    assert said.endswith(" postroom init\n")
+    output, _ = demo.communicate(timeout=PATIENCE_S)
+    assert demo.returncode == 0, output
+    assert re.search(".*".join(map(re.escape, STORY)), output, re.DOTALL), output
+    assert max(map(len, output.splitlines())) <= 80
+    assert output.endswith(" postroom init\n")
     assert processes(short_path) == []
     assert list(short_path.iterdir()) == []
 
 
 @pytest.mark.journey
 @pytest.mark.matrix
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGHUP])
-def test_nothing_stays_of_a_demo_that_is_interrupted(short_path: Path, path: str, number: int) -> None:
+def test_the_demo_fails_if_the_story_does_not_happen(short_path: Path, path: str) -> None:
+    git = Path(path, "git")
+    real_git = git.resolve()
+    git.unlink()
+    git.write_text(f'#!/bin/sh\n[ "$1" = merge ] || exec {real_git} "$@"\n')
+    git.chmod(0o755)
     demo = start(short_path, path)
-    assert demo.stdout
-    while "claims" not in demo.stdout.readline():
-        assert demo.poll() is None
-    demo.send_signal(number)
-    assert demo.wait(PATIENCE_S) in (1, 130)
+    output, _ = demo.communicate(timeout=PATIENCE_S)
+    assert demo.returncode == 1
+    assert "error: the demo expected exit code 0 from lead's `postroom todo complete" in output
+    assert "the files lack the work of" in output
+    assert "Tested:" not in output
+    assert processes(short_path) == []
+
+
+@pytest.mark.journey
+@pytest.mark.matrix
+@pytest.mark.parametrize(
+    ("line", "send", "number", "exit_code"),
+    [
+        ("without running the tests", os.killpg, signal.SIGINT, 130),
+        ("fixes cart.py, and adds a test", os.kill, signal.SIGHUP, 1),
+        ("Ctrl-C ends the demo", os.killpg, signal.SIGINT, 130),
+    ],
+)
+def test_nothing_stays_of_a_demo_that_is_interrupted(short_path, path, line, send, number, exit_code):
+    demo = start(short_path, path, "--keep")
+    assert any(line in printed for printed in demo.stdout)
+    send(demo.pid, number)
+    assert demo.wait(PATIENCE_S) == exit_code
     assert processes(short_path) == []
     assert list(short_path.iterdir()) == []
