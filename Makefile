@@ -74,9 +74,10 @@ verdict-model: .venv/ready
 conformance: .venv/ready npm
 	@PYTHONPATH=tests $(BIN)/python bench/conformance.py $(ARGS)
 
-# Take screenshots of the web pages.
+# Take screenshots of the web pages and of the demo.
 screenshots: .venv/ready chromium
 	@PYTHONPATH=tests $(BIN)/python scripts/screenshots.py
+	@$(BIN)/python scripts/demo_picture.py
 
 reference: .venv/ready ## Regenerate the HTTP, command and settings references
 	$(BIN)/python scripts/reference.py
