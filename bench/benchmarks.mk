@@ -56,7 +56,7 @@ bench-sandbox: .venv/ready npm postgresql ## Measure what the sandbox adds to a 
 bench-limits: .venv/ready postgresql ## Measure the overshoot and the CPU cost of a run's limits (2 minutes)
 	@$(MEASURE) bench/resource_limits.py $(ARGS)
 
-bench-programs: .venv/ready strace ## Count the programs that one sandboxed run executes
+bench-processes: .venv/ready strace ## Count the programs that one sandboxed run executes
 	@$(MEASURE) bench/run_programs.py $(ARGS)
 
 bench-verdict: .venv/ready postgresql ## Measure the time from the end of the agent's turn to the pull request (8 minutes)
@@ -89,11 +89,14 @@ bench-watch: .venv/ready npm ## Measure what the hooks and their coverage add to
 bench-preview: .venv/ready postgresql chromium ## Measure what four pairs of screenshots add to a run (3 minutes)
 	@$(MEASURE) bench/preview_speed.py $(ARGS)
 
-bench-work: .venv/ready postgresql ## Measure how soon an agent starts after `postroom do`, and after a part's merge (2 minutes)
+bench-tasks: .venv/ready postgresql ## Measure how soon an agent starts after `postroom do`, and after a part's merge (2 minutes)
 	@$(MEASURE) bench/work_speed.py $(ARGS)
 
-bench-review: .venv/ready postgresql ## Measure the search for secrets, and the Issues page beside 100,000 issues (1 minute)
-	@$(MEASURE) bench/review_speed.py $(ARGS)
+bench-secrets: .venv/ready ## Measure the search for secrets in a commit of 10 MB (1 minute)
+	@$(MEASURE) bench/secret_search.py $(ARGS)
+
+bench-issues: .venv/ready ## Measure the Issues page beside 100,000 issues (1 minute)
+	@$(MEASURE) bench/issues_page.py $(ARGS)
 
 bench-plans: .venv/ready postgresql ## Measure dependencies, schedules and the edit hook (15 minutes)
 	@$(MEASURE) bench/plan_speed.py $(ARGS)
@@ -119,8 +122,8 @@ bench-scaling: .venv/ready postgresql ## Measure 1 to 3 daemons on PostgreSQL wi
 bench-soak: .venv/ready tmux postgresql ## Check for resource leaks under sustained load (20 minutes on each engine)
 	@$(MEASURE) bench/soak.py $(ARGS)
 
-bench-strangers: .venv/ready postgresql ## Measure latency and memory under large or malformed requests, and slow clients
-	@$(MEASURE) bench/strangers.py $(ARGS)
+bench-overload: .venv/ready postgresql ## Measure latency and memory under large or malformed requests, and slow clients
+	@$(MEASURE) bench/overload.py $(ARGS)
 
 .cache/bench/ready: bench/requirements.txt bench/package.json bench/graphile.js
 	@mkdir -p .cache/bench
@@ -129,8 +132,12 @@ bench-strangers: .venv/ready postgresql ## Measure latency and memory under larg
 	@touch $@
 
 # Other names of some benchmarks.
+bench-programs: bench-processes ;
 bench-publishing: bench-starts ;
+bench-review: bench-secrets bench-issues ;
+bench-strangers: bench-overload ;
+bench-work: bench-tasks ;
 publishing-latency: bench-starts
 scaling: bench-scaling
 soak: bench-soak
-strangers: bench-strangers
+strangers: bench-overload

@@ -111,7 +111,7 @@ def main() -> None:
     rows += [[name, str(cold[name]), str(warm[name])] for name, _ in (cold + warm).most_common()]
     rows.append(["all", str(cold.total()), str(warm.total())])
     text = f"{ABOUT}\n{report.to_markdown(rows)}"
-    report.publish("programs", "Programs that a run executes", text)
+    report.publish("processes", "Programs that a run executes", text)
 
 
 if __name__ == "__main__":

@@ -81,7 +81,7 @@ def main() -> None:
         ["The merge of a part", f"{part:.2f}", f"{part / peer:.1f}"],
     ]
     text = f"{ABOUT.format(poll_s=POLL_S, rounds=options.rounds)}\n{report.to_markdown(rows)}"
-    report.publish("work", "From a task or a merge to the agent", text)
+    report.publish("tasks", "From a task or a merge to the agent", text)
 
 
 if __name__ == "__main__":

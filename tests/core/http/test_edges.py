@@ -21,6 +21,7 @@ from conftest import Post
 from core.http.calls import OPEN, list_calls, send
 from core.http.support import mcp_over_http
 from engines import on_sqlite
+from overload import Plan, find_leaks, run
 from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core import request as connect
@@ -30,7 +31,6 @@ from postroom.core.settings import Settings
 from postroom.errors import Unavailable
 from postroom.server.app import create_app
 from processes import client, free_port, serve, until
-from strangers import Plan, find_leaks, run
 
 OPEN_ON_THE_SOCKET = {"/swarm/send", "/swarm/inbox"}
 """The clients of the swarm's first daemon have no token, and only their user can open the socket."""
@@ -262,7 +262,7 @@ async def test_slow_clients_are_dropped_and_patient_ones_are_not(post: Post, mon
 @pytest.mark.skipif(not Path("/proc/self/fd").exists(), reason="only Linux says what a process has open")
 @pytest.mark.matrix
 async def test_strangers_leave_nothing_behind(tmp_path: Path) -> None:
-    """This is a short form of `make bench NAME=strangers`."""
+    """This is a short form of `make bench NAME=overload`."""
     assert find_leaks(await run(Plan(2, 100, 50, tmp_path, free_port(), free_port()))) == []
 
 

@@ -1,4 +1,4 @@
-"""Measure latency under large requests, malformed requests and slow clients: `make bench NAME=strangers`."""
+"""Measure latency under large requests, malformed requests and slow clients: `make bench NAME=overload`."""
 
 import asyncio
 import json
@@ -248,7 +248,7 @@ def report_visits(seconds: int, drops: int, slow: int) -> list[str]:
     rows = [f"| {name} | {' | '.join(f'{each[name]:,.0f}' for each in figures)} |" for name in figures[0]]
     table = "\n".join(["| | before | during |" + " after |" * VISITS, "| --- |" + " --: |" * len(figures), *rows])
     print(log[-5000:])
-    report.publish("strangers", "Malformed requests and slow clients", f"{ABOUT.format(drops, slow)}\n{table}")
+    report.publish("overload", "Malformed requests and slow clients", f"{ABOUT.format(drops, slow)}\n{table}")
     return find_leaks(figures)
 
 
@@ -264,10 +264,10 @@ def main() -> None:
     problems = []
     if not options.only_stored:
         table = asyncio.run(large_requests.measure())
-        report.publish("strangers", "Large requests", f"{large_requests.ABOUT}\n{table}")
+        report.publish("overload", "Large requests", f"{large_requests.ABOUT}\n{table}")
     if not options.only_large:
         table = asyncio.run(stored_data.measure())
-        report.publish("strangers", "Large stored data", f"{stored_data.ABOUT}\n{table}")
+        report.publish("overload", "Large stored data", f"{stored_data.ABOUT}\n{table}")
         if stored_data.FAILED in table:
             problems.append("a request for stored data has failed")
     if not (options.only_large or options.only_stored):
