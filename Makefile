@@ -16,7 +16,7 @@ help: ## List the usual targets; CONTRIBUTING.md has the specialized ones
 demo: .venv/runtime ## Watch scripted agents make a tested branch and a pull request (under a minute)
 	@$(BIN)/postroom demo $(ARGS)
 
-test: test-setup ## Run the cheap tests and one story of each file, on SQLite (about six minutes)
+test: test-setup ## Run the cheap tests and one story of each file, on SQLite (a few minutes)
 	$(BIN)/pytest $(PARALLEL) --part main $(ARGS)
 
 test-matrix: test-setup ## Run what `make test` leaves out: the other stories, PostgreSQL, Gitea, tmux, Chromium, old releases and storms

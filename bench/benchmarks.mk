@@ -17,7 +17,7 @@ bench-%:
 bench-queue: .venv/ready tmux postgresql npm .cache/bench/ready tests/payloads/node_modules ## Measure latency, and throughput against other work queues (20 minutes)
 	@$(MEASURE) bench/speed.py $(ARGS)
 
-bench-starts: .venv/ready postgresql ## Measure the daemon's start, a run's start, and label to pull request, beside 0.5 and 0.6 (10 minutes)
+bench-starts: .venv/ready postgresql ## Measure the daemon's start, a run's start, and label to pull request, beside a release (10 minutes)
 	@$(MEASURE) bench/starts.py $(ARGS)
 
 bench-wake: export HCOM_RELEASE = 0.7.31

@@ -39,8 +39,8 @@ def pytest_sessionstart():
         file.write("run\\n")
 """
 PROJECT = f"""\
-The project has {TEST_FILES} test files that sleep for {TESTS_S} s in all. Its dependencies are {PACKAGES} MB in
-{PACKAGES * len(PACKAGE):,} ignored files. The agent is a shell that `postroom run` has started.
+In all sections, the project has {TEST_FILES} test files that sleep for {TESTS_S} s in all. Its dependencies are
+{PACKAGES} MB in {PACKAGES * len(PACKAGE):,} ignored files. The agent is a shell that `postroom run` has started.
 """
 ABOUT_COMPLETE = """\
 For each todo, the agent fixes a function, adds a test, types the tests, commits, and calls `postroom todo complete`.
@@ -136,7 +136,7 @@ def measure_complete(rounds: int) -> None:
         tests_s = statistics.median(typed)
         ratios = [f"{seconds / tests_s:.2f}" for seconds in (first_s, statistics.median(later), verified_s)]
         rows.append([f"{packages} MB", f"{tests_s:.2f}", *ratios, str(runs)])
-    publish("From complete to done", ABOUT_COMPLETE.format(rounds=rounds), rows)
+    publish("From complete to done", f"{PROJECT}\n{ABOUT_COMPLETE.format(rounds=rounds)}", rows)
 
 
 def find_hook(team: Team, event: str) -> str:
@@ -236,7 +236,7 @@ def measure_claims() -> None:
 
 
 def publish(heading: str, about: str, rows: list[list[str]]) -> None:
-    report.publish("done", heading, f"{PROJECT}\n{about}\n{report.to_markdown(rows)}")
+    report.publish("done", heading, f"{about}\n{report.to_markdown(rows)}")
 
 
 def main() -> None:

@@ -25,9 +25,9 @@ WORKS = TITLES.keys() - {"full-table"}
 ROUND_TIMEOUT_S = 1200
 ABOUT = """\
 The workloads and systems are those of [the queue's benchmark](queue.md). Each version uses its own client and daemon,
-with today's dependencies. They take turns for {rounds} rounds. Rates are medians per second. A ratio above 1 means that
-this version is faster. The range of the rounds' ratios shows the noise, and a row counts as slower if all of that range
-is below 1.
+with today's dependencies. They take turns for {rounds} rounds. A figure is the median of the rounds' ratios of
+throughput, so above 1 this version is faster. Their range shows the noise, and a row counts as slower if all of that
+range is below 1.
 """
 
 Rates = dict[tuple[str, str], list[float]]
@@ -58,13 +58,12 @@ def measure(rounds: int) -> tuple[Rates, Rates]:
 
 
 def describe(current: Rates, released: Rates) -> str:
-    rows = [["workload", "system", "this version", RELEASE, "ratio", "range"]]
+    rows = [["workload", "system", f"ratio to {RELEASE}", "range"]]
     slower = []
     for (work, system), new_rates in current.items():
         old_rates = released[work, system]
         ratios = [new / old for new, old in zip(new_rates, old_rates, strict=True)]
-        rates = [f"{median(new_rates):,.0f}", f"{median(old_rates):,.0f}"]
-        rows.append([TITLES[work], system, *rates, f"{median(ratios):.2f}", f"{min(ratios):.2f} to {max(ratios):.2f}"])
+        rows.append([TITLES[work], system, f"{median(ratios):.2f}", f"{min(ratios):.2f} to {max(ratios):.2f}"])
         if max(ratios) < 1:
             slower.append(f"{TITLES[work]} ({system})")
     return f"{report.to_markdown(rows)}\n\nSlower in every round: {'; '.join(slower) or 'none'}."
@@ -78,7 +77,7 @@ def main() -> None:
         print_round(options.server)
         return
     text = f"{ABOUT.format(rounds=options.rounds)}\n{describe(*measure(options.rounds))}"
-    report.publish("release", "Compared with the last release", text)
+    report.publish("release", "The queue", text)
 
 
 if __name__ == "__main__":

@@ -22,6 +22,8 @@ PAGE = ROOT / "docs/internals/performance.md"
 CHART = ROOT / "docs/images/performance.svg"
 README = ROOT / "README.md"
 RESULTS = ROOT / "bench/results"
+MACHINES = "### Machines"
+"""The heading of the table on the performance page that describes each machine once."""
 
 
 def to_markdown(rows: Sequence[Sequence[str]]) -> str:
@@ -37,16 +39,18 @@ def publish(name: str, heading: str, text: str, *, command: str = "") -> None:
     document = file.read_text() if file.exists() else f"# Results: {name}\n"
     if f"\n## {heading}\n" not in document:
         document += f"\n## {heading}\n"
-    origin = _describe_origin(command or f"make bench NAME={name}")
+    machine = f"[{_register_machine()}](../../docs/internals/performance.md#machines)"
+    origin = _describe_origin(command or f"make bench NAME={name}", machine)
     save(file, _replace_section(document, f"## {heading}", f"{_unwrap(text)}\n\n{origin}"))
 
 
 def publish_on_page(name: str, heading: str, results: str, *, method: str) -> None:
     """Replace a section of the performance page, and the paragraph that says how it was measured."""
     print(f"\n{heading}\n\n{results}\n\n{method}", flush=True)
+    origin = _describe_origin(f"make bench NAME={name}", _register_machine())
     page = _replace_section(PAGE.read_text(), f"### {heading}", results)
     lead = f"**{heading}.** "
-    paragraph = f"{lead}{' '.join(method.split())} {_describe_origin(f'make bench NAME={name}')}"
+    paragraph = f"{lead}{' '.join(method.split())} {origin}"
     save(PAGE, _replace_line(page, lead, paragraph))
 
 
@@ -61,8 +65,29 @@ def save(file: Path, text: str) -> None:
         file.write_text(text)
 
 
-def _describe_origin(command: str) -> str:
+def _describe_origin(command: str, machine: str) -> str:
     """Return the command, the date and the machine of this run."""
+    arguments = shlex.quote(" ".join(sys.argv[1:]))
+    return f"`{command} ARGS={arguments}`, {date.today()}, {machine}."
+
+
+def _register_machine() -> str:
+    """Return this machine's name in the page's table, after adding a row if it has none."""
+    description = _describe_machine()
+    page = PAGE.read_text()
+    section = page.partition(f"\n{MACHINES}\n")[2]
+    rows = re.findall(r"^\| (\d+) \| (.+) \|$", section, re.MULTILINE)
+    for number, known in rows:
+        if known.startswith(description):  # this run may lack PostgreSQL, which comes last
+            return f"machine {number}"
+    rows.append((str(int(rows[-1][0]) + 1), description))
+    lines = [f"| {number} | {text} |" for number, text in rows]
+    table = "\n".join(["| Machine | Hardware and software |", "| --- | --- |", *lines])
+    save(PAGE, _replace_section(page, MACHINES, table))
+    return f"machine {rows[-1][0]}"
+
+
+def _describe_machine() -> str:
     model = re.search("model name\t: (.+)", Path("/proc/cpuinfo").read_text())
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
     try:
@@ -70,9 +95,8 @@ def _describe_origin(command: str) -> str:
     except OSError:  # not every benchmark needs it, and a user namespace cannot start it
         server = ""
     return (
-        f"`{command} ARGS={shlex.quote(' '.join(sys.argv[1:]))}`, {date.today()}, "
-        f"on {os.cpu_count()} cores ({model[1] if model else platform.machine()}), {memory:.0f} GiB, "
-        f"Python {platform.python_version()}, SQLite {apsw.sqlite_lib_version()}{server}."
+        f"{os.cpu_count()} cores ({model[1] if model else platform.machine()}), {memory:.0f} GiB, "
+        f"Python {platform.python_version()}, SQLite {apsw.sqlite_lib_version()}{server}"
     )
 
 

@@ -75,6 +75,7 @@ def publish_throughput(bed: Testbed, results: Results) -> None:
         results.describe_rates("operations/s", single_requests.WORKS),
         results.describe_rates("jobs/s, embedded", throughput.FULL_TABLE),
         results.describe_ratios(throughput.FULL_TABLE),
+        "These drains have five times as many jobs as those on the performance page, so their rates differ.",
         f"The daemon's peak RSS under all loads of this benchmark is {max(bed.peaks_mb):.0f} MB.",
     ]
     report.publish("queue", "Single requests, and a full table", "\n\n".join(others))

@@ -48,11 +48,15 @@ repository = "{data}/shop"
 runs_an_hour = 1000
 """
 METHOD = """\
-The versions take turns for {rounds} rounds, after one that is not counted. All use today's dependencies, and SQLite
-unless stated. A ratio is the median of the rounds' ratios, and below 1 this version is faster. A run starts in an
-empty repository, without fetch or setup. A daemon's first run, which is not counted, also waits for the supervisor's
-code to load. For a label, the clock runs from the start of the poll that finds it until a local Gitea has opened the
-pull request. The agent and the check end immediately.
+Each figure is the median of {rounds} rounds, after one that is not counted. The database is SQLite unless stated.
+A run starts in an empty repository, without fetch or setup. A daemon's first run, which is not counted, also waits for
+the supervisor's code to load. For a label, the clock runs from the start of the poll that finds it until a local Gitea
+has opened the pull request. The agent and the check end immediately.
+"""
+COMPARISON = """\
+These are the [starts of the performance page](../../docs/internals/performance.md#starts). The versions take turns for
+{rounds} rounds, all with today's dependencies. A figure is the median of the rounds' ratios of time, so below 1 this
+version is faster.
 """
 
 Seconds = dict[str, float]
@@ -175,12 +179,17 @@ def measure_part(part: str, pythons: dict[str, str], rounds: int) -> dict[str, d
     return times
 
 
-def describe(times: dict[str, dict[str, list[float]]]) -> str:
-    rows = [["Median, in seconds", CURRENT, *RELEASES, *(f"ratio to {release}" for release in RELEASES)]]
+def describe_times(times: dict[str, dict[str, list[float]]]) -> str:
+    rows = [["Start", "median, in seconds"]]
+    for title, by_version in times.items():
+        rows.append([title, f"{median(by_version[CURRENT]):.2f}"])
+    return report.to_markdown(rows)
+
+
+def describe_ratios(times: dict[str, dict[str, list[float]]]) -> str:
+    rows = [["Start", *(f"ratio to {release}" for release in RELEASES)]]
     for title, by_version in times.items():
         row = [title]
-        for version in (CURRENT, *RELEASES):
-            row.append(f"{median(by_version[version]):.2f}")
         for release in RELEASES:
             ratios = [new / old for new, old in zip(by_version[CURRENT], by_version[release], strict=True)]
             row.append(f"{median(ratios):.2f}")
@@ -200,9 +209,11 @@ def main() -> None:
     for part in options.parts:
         times |= measure_part(part, pythons, options.rounds)
     if options.parts != all_parts:
-        print(describe(times))
+        print(describe_times(times), describe_ratios(times), sep="\n\n")
         return
-    report.publish_on_page("starts", "Starts", describe(times), method=METHOD.format(rounds=options.rounds))
+    report.publish_on_page("starts", "Starts", describe_times(times), method=METHOD.format(rounds=options.rounds))
+    comparison = f"{COMPARISON.format(rounds=options.rounds)}\n{describe_ratios(times)}"
+    report.publish("release", "Starts", comparison, command="make bench NAME=starts")
     for title, headline in HEADLINES.items():
         report.publish_headline(headline, f"{median(times[title][CURRENT]):.2f} s")
 

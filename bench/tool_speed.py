@@ -11,10 +11,9 @@ from postroom.sandbox.needs import NO_NEEDS, Needs
 from sandbox.support import open_shell
 
 TOOLS = {"libmagic": "*", "python": "3.14.0", "node": "22", "pnpm": "10", "postgresql": "16", "pgvector": "*"}
-GOAL_S = 0.1
 ABOUT = """\
 An empty command runs in the sandbox, without tools and with six from conda-forge: Python, Node, pnpm, PostgreSQL,
-pgvector and libmagic. The goal is to add at most {goal_s} s. Figures are medians of {rounds} alternating rounds.
+pgvector and libmagic. Figures are medians of {rounds} alternating rounds.
 """
 
 
@@ -43,7 +42,7 @@ def main() -> None:
         tools_s = median(with_tools[position] for _, with_tools in samples)
         rows.append([title, f"{plain_s:.3f} s", f"{tools_s:.3f} s", f"{tools_s - plain_s:.3f} s"])
     table = report.to_markdown(rows)
-    report.publish("tools", "Tools", f"{ABOUT.format(goal_s=GOAL_S, rounds=rounds)}\n{table}")
+    report.publish("tools", "Tools", f"{ABOUT.format(rounds=rounds)}\n{table}")
 
 
 if __name__ == "__main__":
