@@ -33,6 +33,14 @@ def describe(method: str, path: str, operation: dict[str, Any]) -> str:
     return f"| `{method.upper()} {path}` | {operation['description']} | {', '.join(query + body)} | {kind} |"
 
 
+def find_request_only() -> set[str]:
+    """Return the names of the schemas that are only bodies of requests, whose fields the requests' rows have."""
+    operations = [operation for methods in document["paths"].values() for operation in methods.values()]
+    bodies = find_schemas([operation.get("requestBody") for operation in operations])
+    elsewhere = find_schemas([schemas, *(operation["responses"] for operation in operations)])
+    return set(bodies) - set(elsewhere)
+
+
 def render() -> str:
     """Return the tables."""
     parts: dict[str, list[str]] = {}
@@ -42,7 +50,8 @@ def render() -> str:
             parts.setdefault(operation.get("tags", ["state"])[0], []).append(row)
     head = "| Request | Description | Fields | Response |\n| --- | --- | --- | --- |"
     tables = ["\n".join([f"## {name.capitalize()}\n", head, *rows]) for name, rows in parts.items()]
-    named = [name for name in schemas if not re.search("^Body_|-|ValidationError", name)]
+    request_only = find_request_only()
+    named = [name for name in schemas if name not in request_only and not re.search("-|ValidationError", name)]
     objects = [
         f"| {name} | {', '.join(schemas[name]['properties'])} |" for name in named if "properties" in schemas[name]
     ]

@@ -45,7 +45,8 @@ def _class(node: ast.ClassDef) -> Iterator[str]:
     if name == node.name:
         yield from _function(name, methods.get("__init__"), node)
     if attributes := list(_attributes(node)):
-        yield "Attributes:"
+        if "__init__" in methods and name == node.name:  # the constructor's arguments may precede them
+            yield "Attributes:"
         yield "\n".join(attributes)
     for method in sorted(methods.values(), key=lambda each: each.lineno):
         if not method.name.startswith("_") and not method.decorator_list:
