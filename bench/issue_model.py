@@ -1,4 +1,12 @@
-"""Let people act between any two requests of a daemon that is also killed, and check that no request is lost."""
+"""Let people act between any two requests of a daemon that is also killed, and check that no request is lost.
+
+docs/internals/reliability.md lists what must hold. With --ways, each finished change must reach one pull request or a
+named problem, the merge of a part must lead to the next, and no push may take a person's commit away. With --reviews,
+runs are killed or crash in the author's turn, the check, the review and the fix, and the next attempt may add nothing.
+A reviewer must have been shown each line that a report covers, unless the report says that it was not reviewed.
+
+Races can change the course of a repeated seed. On a busy machine a seed can exceed its 180 seconds; repeat it alone.
+"""
 
 import argparse
 import os

@@ -1,4 +1,9 @@
-"""Kill, suspend and lose three machines that share a repository, and check what reaches its pull requests."""
+"""Kill, suspend and lose three machines that share a repository, and check what reaches its pull requests.
+
+In each seed, a person asks for at least three changes on one issue. A machine fails during a run, just before or during
+the push, or around another request to the forge. A suspended `git push` goes on when its machine wakes, and races with
+the daemon that ends it; the model gives git 0.1 seconds to connect.
+"""
 
 import argparse
 import time

@@ -38,9 +38,14 @@ def describe(context: click.Context) -> str:
     for text in filter(None, (command.help, command.epilog)):
         for paragraph in inspect.cleandoc(text).split("\n\n"):
             blocks.append(f"```{paragraph[1:]}\n```" if paragraph.startswith("\b") else paragraph)
-    cells = [[" ".join(cell.split()).replace("|", r"\|") for cell in record] for record in records]
-    if rows := [f"| `{option}` | {help} |" for option, help in cells if help or option.startswith("-")]:
-        blocks.append("\n".join(["| Option | Description |", "| --- | --- |", *rows]))
+    items = []
+    for option, text in records:
+        if text:
+            items.append(f"- `{option}`: {' '.join(text.split())}")
+        elif option.startswith("-"):
+            items.append(f"- `{option}`")
+    if items:
+        blocks.append("\n".join(items))
     return "\n\n".join(blocks)
 
 
