@@ -54,9 +54,9 @@ class Output(NamedTuple):
 class Agent:
     """`postroom run OPTIONS -- sh`."""
 
-    def __init__(self, name, options, *, folder, variables):
+    def __init__(self, name, options, *, folder, variables, python=sys.executable):
         self.name = name
-        command = [sys.executable, "-m", "postroom", "run", "--name", name, *options, "--", "sh"]
+        command = [python, "-m", "postroom", "run", "--name", name, *options, "--", "sh"]
         self.process = subprocess.Popen(
             command,
             cwd=folder,

@@ -1,11 +1,32 @@
 """Steps that the tests of an upgrade share."""
 
+import shutil
 from contextlib import contextmanager
+from pathlib import Path
 
 from issues.feedback.waiting import wait_for
 from issues.publishing.project import STATUS_MARKER
 from postroom import SyncClient
 from processes import client, serve
+from releases import ROOT, released_python
+
+
+class Installation:
+    """A release in a virtual environment that is upgraded in place, as by pipx. Plugins name the paths in it."""
+
+    def __init__(self, folder, version):
+        shutil.copytree(Path(released_python(version)).parents[1], folder, symlinks=True)
+        [self._packages] = folder.glob("lib/*/site-packages")
+        self.bin = folder / "bin"
+        self.python = str(self.bin / "python")
+        command = self.bin / "postroom"
+        command.write_text(f"#!{self.python}\nfrom postroom.cli.main import main\nmain()\n")
+        command.chmod(0o755)
+
+    def upgrade(self):
+        for folder in self._packages.glob("postroom*"):
+            shutil.rmtree(folder)
+        (self._packages / "postroom").symlink_to(ROOT / "src/postroom")
 
 
 @contextmanager
