@@ -2,14 +2,14 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from importlib import import_module
 
 from starlette.requests import Request
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from postroom.agents.identity.routes import identify
-from postroom.core.db.tasks import stop_tasks
+from postroom.core.db.tasks import stop_tasks, wait_until_set
 
 DELAY_S = 0.25
 """The first requests go before. The tools do not wait for a caller, since agent programs have little patience."""
@@ -38,9 +38,7 @@ class LazyTools:
             await stop_tasks([serving])
 
     async def _serve(self) -> None:
-        with suppress(TimeoutError):
-            async with asyncio.timeout(DELAY_S):
-                await self.wanted.wait()
+        await wait_until_set(self.wanted, timeout_s=DELAY_S)
         try:
             server = await asyncio.to_thread(lambda: import_module("postroom.server.tools").build_server())
         except Exception as error:  # its callers would wait for ever

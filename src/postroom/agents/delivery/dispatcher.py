@@ -14,7 +14,7 @@ from postroom.agents.identity.model import Agent, local_reach
 from postroom.agents.identity.service import Agents
 from postroom.agents.messages.model import ATTEMPT_TIMEOUT_S, DOUBT_NOTE
 from postroom.core.db import Database
-from postroom.errors import Unavailable
+from postroom.core.db.tasks import logging_errors, wait_until_set
 
 CALL_S = ATTEMPT_TIMEOUT_S
 """How long one call of an adapter may take."""
@@ -52,9 +52,7 @@ class Dispatcher:
                 while True:
                     self.changed.clear()
                     await self._take()
-                    with suppress(TimeoutError):
-                        async with asyncio.timeout(PAUSE_S):
-                            await self.changed.wait()
+                    await wait_until_set(self.changed, timeout_s=PAUSE_S)
             finally:
                 self.ending = True
                 if self.working:
@@ -73,7 +71,7 @@ class Dispatcher:
         self.db.signals.publish(await self.store.unacknowledged())
 
     async def _take(self) -> None:
-        try:
+        with logging_errors(logger, "no agent gets messages now"):
             for name in await self.store.take(
                 list(self.adapters), [task.get_name() for task in self.working if not task.done()]
             ):
@@ -82,16 +80,12 @@ class Dispatcher:
                 task = asyncio.create_task(self._work(name), name=name)
                 self.working.add(task)
                 task.add_done_callback(self.working.discard)
-        except Unavailable:
-            pass  # the tick logs why
-        except Exception:
-            logger.exception("no agent gets messages now")
 
     async def _work(self, name: str) -> None:
         """Write one message after the other, until nothing is due or the agent takes nothing."""
         status, waiting_for, adapter = None, None, None
         pause_s, handed_over = 0.0, False
-        try:
+        with logging_errors(logger, f"the messages for {name} have to wait"):
             while not self.ending and (held := await self.store.next(name)):
                 agent, message = held
                 reachable = agent.endpoint_id and agent.reach in ("any", local_reach())
@@ -126,10 +120,6 @@ class Dispatcher:
                 look_every_s = min(look_every_s, _next_look_s(agent, status))
             await self.store.release(name, status, waiting_for, pause_s, 0 if handed_over else look_every_s)
             self.changed.set()  # a signal that came while this task ran has skipped its agent
-        except Unavailable:
-            pass  # the agent is taken again as soon as the database answers
-        except Exception:
-            logger.exception("the messages for %s have to wait", name)
 
     async def _detach(self, agent: Agent, error: Exception) -> None:
         level = logging.WARNING if isinstance(error, Disabled) else logging.INFO

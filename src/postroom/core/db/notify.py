@@ -5,7 +5,6 @@ import logging
 import time
 from collections import defaultdict
 from collections.abc import Iterable
-from contextlib import suppress
 
 import psycopg
 from psycopg_pool import AsyncConnectionPool
@@ -13,7 +12,7 @@ from pydantic_core import from_json, to_json
 
 from postroom.core.db.connections import Connection, connect_options
 from postroom.core.db.signals import MOST_CHANGES, Change, Signals
-from postroom.core.db.tasks import stop_tasks
+from postroom.core.db.tasks import stop_tasks, wait_until_set
 from postroom.core.ids import new_id
 
 FLUSH_TIMEOUT_S = 1
@@ -55,9 +54,8 @@ class PostgresSignals(Signals):
             self.all_sent.clear()
 
     async def close(self) -> None:
-        with suppress(TimeoutError):  # the last signals of a short script wake the workers
-            async with asyncio.timeout(FLUSH_TIMEOUT_S if self.tasks else 0):
-                await self.all_sent.wait()
+        if self.tasks:  # the last signals of a short script wake the workers
+            await wait_until_set(self.all_sent, timeout_s=FLUSH_TIMEOUT_S)
         await stop_tasks(self.tasks)
 
     async def _send(self) -> None:

@@ -8,6 +8,7 @@ from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from typing import Any, NamedTuple, TypeVar
 
+from postroom.core.db.tasks import wait_until_set
 from postroom.errors import Unavailable
 
 Found = TypeVar("Found", bound=Collection[object])
@@ -111,9 +112,7 @@ class Signals:
                 left = deadline - time.monotonic()
                 if found or left <= 0 or self.ending:
                     return found
-                with suppress(TimeoutError):  # `wait_for` of Python 3.11 may lose a cancellation
-                    async with asyncio.timeout(min(left, LOOK_AGAIN_S)):
-                        await changed.wait()
+                await wait_until_set(changed, timeout_s=min(left, LOOK_AGAIN_S))
                 if guard := wait_guard.get():
                     await guard()
 

@@ -9,8 +9,8 @@ import logging
 from dataclasses import dataclass, replace
 
 from postroom.core.db import Database
+from postroom.core.db.tasks import logging_errors
 from postroom.core.settings import Runner
-from postroom.errors import Unavailable
 from postroom.forges.errors import ForgeError
 from postroom.issues.destinations import fetching
 from postroom.issues.effects import refresh_effect
@@ -68,12 +68,8 @@ class Rechecks:
         """Work until cancelled."""
         while True:
             await asyncio.sleep(POLL_S)
-            try:
+            with logging_errors(logger, "cannot renew the evidence of a pull request"):
                 await self._renew_next()
-            except Unavailable:  # the tick reports outages
-                pass
-            except Exception:
-                logger.exception("cannot renew the evidence of a pull request")
 
     async def _renew_next(self) -> None:
         store = EvidenceStore(self.outbox.db)

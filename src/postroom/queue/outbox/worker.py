@@ -9,6 +9,7 @@ from functools import partial
 
 from pydantic_core import from_json
 
+from postroom.core.db.tasks import logging_errors, wait_until_set
 from postroom.core.fields import MAX_NOTE
 from postroom.errors import Unavailable
 from postroom.queue.outbox.model import Attempt, EffectFailed, PermanentFailure, RetryAfter
@@ -70,17 +71,11 @@ class OutboxWorker:
         with self.db.signals.listen([OUTBOX]) as changed:
             while True:
                 changed.clear()
-                try:
+                with logging_errors(logger, "cannot claim from the outbox"):
                     for (id,) in await self.db.run("outbox.next", daemon=daemon, sources=list(self.sources())):
                         if effect := await self.claims.take_one(id, OUTBOX, daemon, wanted):
                             return effect
-                except Unavailable:
-                    pass  # the tick reports outages
-                except Exception:
-                    logger.exception("cannot claim from the outbox")
-                with suppress(TimeoutError):
-                    async with asyncio.timeout(POLL_S):
-                        await changed.wait()
+                await wait_until_set(changed, timeout_s=POLL_S)
 
     async def _work_on(self, effect: Todo) -> None:
         lease = _HeldLease(self.claims, effect)

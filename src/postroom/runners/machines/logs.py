@@ -8,7 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from postroom.core.db import Database
-from postroom.errors import Unavailable
+from postroom.core.db.tasks import logging_errors
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import KEEP_S
 
@@ -30,12 +30,8 @@ class SharedLogs:
         """Upload logs until cancelled. On SQLite there is no other machine to read them."""
         while self._db.dialect == "postgresql":
             await asyncio.sleep(SHARE_EVERY_S)
-            try:
+            with logging_errors(logger, "cannot store the log of a run"):
                 await self.upload_new()
-            except Unavailable:  # the tick reports outages
-                pass
-            except Exception:
-                logger.exception("cannot store the log of a run")
 
     async def upload_new(self) -> None:
         """Upload the logs whose supervisors have ended, and delete old ones."""

@@ -6,8 +6,9 @@ import time
 from typing import NamedTuple
 
 from postroom.core.auth.model import Caller
+from postroom.core.db.tasks import logging_errors
 from postroom.core.settings import Runner
-from postroom.errors import Conflict, Unavailable
+from postroom.errors import Conflict
 from postroom.git import remotes
 from postroom.git.repository import Repository
 from postroom.runners.job import base_holder_of
@@ -63,15 +64,11 @@ class BasePauses:
     async def recheck_due(self, credentials: Credentials) -> None:
         """Fetch each broken base, and check it if it has moved or its last check is old."""
         for name, member in self._scheduler.fleet.members.items():
-            try:
+            with logging_errors(logger, f"cannot check the base of {name}"):
                 if not member.base_pause(self._scheduler.pauses):
                     self._failures.pop(name, None)
                 elif name in self._rechecker.available():
                     await self._recheck(member.settings, await credentials(member.settings))
-            except Unavailable:  # the tick reports outages
-                pass
-            except Exception:
-                logger.exception("cannot check the base of %s", name)
 
     async def _recheck(self, runner: Runner, credentials: dict[str, str]) -> None:
         try:

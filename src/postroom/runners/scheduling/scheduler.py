@@ -14,8 +14,9 @@ from postroom.agents.identity.model import local_reach
 from postroom.core.auth.model import Caller
 from postroom.core.auth.service import digest_of
 from postroom.core.db import Change
+from postroom.core.db.tasks import logging_errors, wait_until_set
 from postroom.core.settings import Runner
-from postroom.errors import Conflict, NotFound, Unavailable
+from postroom.errors import Conflict, NotFound
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.service import Todos
@@ -96,9 +97,7 @@ class Scheduler:
             while not self.db.signals.ending:
                 with self.db.signals.listen([TOPIC, *(f"queue:{name}" for name in self.fleet.queues)]) as changed:
                     await _log_errors(self._schedule(tasks))
-                    with suppress(TimeoutError):
-                        async with asyncio.timeout(1):
-                            await changed.wait()
+                    await wait_until_set(changed, timeout_s=1)
 
     async def refresh(self) -> None:
         """Read the runs, then the pauses: a run's pause is stored before its end."""
@@ -306,9 +305,5 @@ class Scheduler:
 
 
 async def _log_errors(work: Awaitable[None]) -> None:
-    try:
+    with logging_errors(logger, "scheduling runs failed; trying again in a second"):
         await work
-    except Unavailable:  # the tick logs outages
-        pass
-    except Exception:
-        logger.exception("scheduling runs failed; trying again in a second")

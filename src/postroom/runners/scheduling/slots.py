@@ -3,8 +3,9 @@
 import asyncio
 import math
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 
+from postroom.core.db.tasks import wait_until_set
 from postroom.runners.configuration.budget import MIN_BUDGET_USD
 from postroom.runners.fleet import Fleet
 from postroom.runners.machines.service import Machines
@@ -33,9 +34,7 @@ class Slots:
         if not fleet.limits.at_once:
             granted.set()
         try:
-            with suppress(TimeoutError):
-                async with asyncio.timeout(WAIT_S):
-                    await granted.wait()
+            await wait_until_set(granted, timeout_s=WAIT_S)
             yield granted.is_set()
         finally:
             self._checks.remove(granted)

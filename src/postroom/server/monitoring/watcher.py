@@ -4,8 +4,8 @@ import asyncio
 import logging
 
 from postroom.core.auth.model import Caller
+from postroom.core.db.tasks import logging_errors
 from postroom.core.problem import Problem
-from postroom.errors import Unavailable
 from postroom.queue.notifications.model import Item, excerpt
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.queues.model import OUTBOX
@@ -35,12 +35,8 @@ class ProblemWatcher:
     async def run(self) -> None:
         """Watch until cancelled."""
         while True:
-            try:
+            with logging_errors(logger, "cannot check for problems to notify"):
                 await self.check()
-            except Unavailable:
-                pass  # the tick reports outages
-            except Exception:
-                logger.exception("cannot check for problems to notify")
             await asyncio.sleep(INTERVAL_S)
 
     async def check(self) -> None:

@@ -25,6 +25,7 @@ from starlette.routing import Match
 from postroom.core.auth import readers
 from postroom.core.auth.model import Caller
 from postroom.core.auth.service import SESSION_S, Auth
+from postroom.core.db.tasks import wait_until_set
 from postroom.core.fields import to_datetime
 from postroom.core.http import http
 from postroom.core.http.body import read_form
@@ -255,9 +256,7 @@ async def _wait_for_refresh(view: View, changed: asyncio.Event) -> None:
     """Wait for a change, or for the periodic refresh; raise Unauthenticated if the session ends meanwhile."""
     deadline = time.monotonic() + REFRESH_S
     while True:
-        with suppress(TimeoutError):
-            async with asyncio.timeout(http.RECHECK_S):
-                await changed.wait()
+        await wait_until_set(changed, timeout_s=http.RECHECK_S)
         is_due = changed.is_set() or time.monotonic() >= deadline
         await view.check_session()
         if is_due:

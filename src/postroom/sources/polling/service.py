@@ -7,6 +7,7 @@ from collections import defaultdict
 from contextlib import suppress
 
 from postroom.core.auth.model import Caller
+from postroom.core.db.tasks import logging_errors, wait_until_set
 from postroom.errors import Invalid, Unavailable
 from postroom.queue.todos.service import Todos
 from postroom.sources.owner import IssueOwner
@@ -47,17 +48,12 @@ class Polling:
             while True:
                 with self._signals.listen([TOPIC]) as self._changed:
                     waits: dict[str, float] = {}
-                    try:
+                    with logging_errors(logger, "cannot read the polling schedule"):
                         waits = await self._waits()
-                    except Unavailable:
-                        pass  # the tick reports it
-                    except Exception:
-                        logger.exception("cannot read the polling schedule")
                     for name in [name for name, wait_s in waits.items() if wait_s <= 0]:
                         rounds.create_task(self._round_in_background(name))
-                    with suppress(TimeoutError):
-                        async with asyncio.timeout(min([LOOK_AGAIN_S, *(wait for wait in waits.values() if wait > 0)])):
-                            await self._changed.wait()
+                    timeout_s = min([LOOK_AGAIN_S, *(wait for wait in waits.values() if wait > 0)])
+                    await wait_until_set(self._changed, timeout_s=timeout_s)
 
     async def tick(self) -> None:
         """Wake the scheduler if the settings have changed."""
