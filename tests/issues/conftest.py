@@ -14,8 +14,8 @@ import pytest
 from issues.backlog import Backlog
 from issues.talk import Talk
 from journeys import is_journey
-from postroom.runners.checkout import push_branch
 from postroom.runners.launch import ensure_supervisor
+from postroom.runners.workspaces.push import push_branch
 from postroom.server.collaborators import Collaborators
 from standins.launcher import StandInLauncher
 from standins.pusher import StandInPusher

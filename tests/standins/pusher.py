@@ -3,7 +3,7 @@
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from postroom.runners.checkout import Pushed, remote_branch
+from postroom.runners.workspaces.push import Pushed, remote_branch
 from standins.forges.git_store import GitStore
 
 

@@ -1,39 +1,19 @@
-"""Pushes and other work of the daemon in a runner's clone. Every call blocks, so callers use a thread."""
+"""The daemon's work in a runner's clone, except for pushes. Every call blocks, so callers use a thread."""
 
 import re
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
 
 from postroom.core.files import decode, normalize_newlines
-from postroom.forges.forge import Forge
 from postroom.git import remotes
 from postroom.git.diff_lines import OldPosition, shown_lines
 from postroom.git.heads import Heads
-from postroom.git.remotes import BRANCH_REMOTE, Remote
-from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
+from postroom.git.remotes import Remote
+from postroom.git.repository import GitError, Repository
 from postroom.runners.model import Run
 from postroom.runners.workspaces import workspace
-from postroom.runners.workspaces.push import TIMEOUT_S as PUSH_TIMEOUT_S
-from postroom.runners.workspaces.push import CommitPolicy, Leaked, Push, Pushed, remote_branch
 from postroom.runners.workspaces.saving import CONTINUATION
-
-__all__ = [
-    "BRANCH_REMOTE",
-    "FETCH_TIMEOUT_S",
-    "PUSH_TIMEOUT_S",
-    "BranchPusher",
-    "Checkout",
-    "CommitPolicy",
-    "GitError",
-    "Leaked",
-    "PushRequest",
-    "Pushed",
-    "Remote",
-    "push_branch",
-    "remote_branch",
-]
 
 MAX_TEMPLATE_BYTES = 16_384
 _TEMPLATE = re.compile(r"(.*/)?pull_request_template\.md|.*/merge_request_templates/default\.md", re.IGNORECASE)
@@ -42,56 +22,6 @@ _TEMPLATE_FOLDERS = (
     *(".", ".github/", ".gitea/", ".forgejo/", "docs/"),
     *(".github/PULL_REQUEST_TEMPLATE/", ".github/pull_request_template/", ".gitlab/merge_request_templates/"),
 )
-
-
-@dataclass(frozen=True, kw_only=True)
-class PushRequest:
-    """A run's commit, and where it should go."""
-
-    run: Run
-    forge: Forge
-    url: str
-    """The repository that gets the branch."""
-    base_url: str
-    """The repository that has the bases. It differs from `url` if that is a fork."""
-    bases: Sequence[str]
-    """The branches that the work may be meant for, best first."""
-    commit_policy: CommitPolicy
-    issue: str = ""
-    """The only issue that the commit messages may close."""
-    is_update: bool = False
-    """Whether the branch has an open pull request."""
-    published: Sequence[str] = ()
-    """The branch's former heads on the forge."""
-    counterpart: str = ""
-    """A person's branch that gets the commits instead of the run's own."""
-    may_send: bool = True
-    is_merged: bool = False
-    """Whether the branch was merged during the run."""
-    confirm: Callable[[], None] = lambda: None
-    """Called just before the push, which it prevents by raising."""
-    has_lease: Callable[[], bool] = lambda: True
-    """Called all through the push, which is interrupted once it returns False."""
-
-
-BranchPusher = Callable[[PushRequest], Pushed]
-"""Brings a run's commit to a forge, as `push_branch` does. It is called in a thread."""
-
-
-def push_branch(request: PushRequest) -> Pushed:
-    """Fast-forward the run's branch on the forge, without restoring any of its former heads."""
-    push = Push(request.run, request.forge, request.url, base_url=request.base_url, commit_policy=request.commit_policy)
-    return push.send(
-        bases=request.bases,
-        issue=request.issue,
-        is_update=request.is_update,
-        published=request.published,
-        counterpart=request.counterpart,
-        may_send=request.may_send,
-        is_merged=request.is_merged,
-        confirm=request.confirm,
-        has_lease=request.has_lease,
-    )
 
 
 class Checkout:

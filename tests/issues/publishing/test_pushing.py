@@ -7,7 +7,7 @@ import pytest
 from issues.marks import on
 from postroom.forges.errors import Rejected, Temporary
 from postroom.git.repository import DOMAIN
-from postroom.runners.checkout import CommitPolicy, PushRequest, push_branch
+from postroom.runners.workspaces.push import CommitPolicy, PushRequest, push_branch
 from requirements import require
 from standins.forges.driver import git
 from standins.forges.git_store import GitStore

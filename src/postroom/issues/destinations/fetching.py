@@ -10,8 +10,9 @@ from urllib.parse import urlsplit
 from postroom.core.settings import Runner
 from postroom.forges.errors import ForgeError
 from postroom.forges.forge import Forge
+from postroom.git.remotes import BRANCH_REMOTE, Remote
 from postroom.issues.origin import Origin, open_forge
-from postroom.runners.checkout import BRANCH_REMOTE, Checkout, Remote
+from postroom.runners.checkout import Checkout
 from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
 from postroom.sources.trust import has_name

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.forge import Forge
+from postroom.git.repository import FETCH_TIMEOUT_S
 from postroom.issues import decide, state
 from postroom.issues.continuation import merges
 from postroom.issues.ledger.store import Ledger
@@ -17,7 +18,7 @@ from postroom.issues.pulls.store import OwnPulls
 from postroom.issues.store import IssueStore
 from postroom.queue.outbox.model import Attempt, RetryAfter
 from postroom.queue.outbox.service import Outbox
-from postroom.runners.checkout import FETCH_TIMEOUT_S, Checkout
+from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
 from postroom.sources.connections import Connections

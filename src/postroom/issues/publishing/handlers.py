@@ -9,9 +9,9 @@ from postroom.errors import NotFound
 from postroom.forges.errors import BadToken, ForgeError, Temporary
 from postroom.forges.http import tap
 from postroom.forges.responses import Response
+from postroom.git.repository import GitError
 from postroom.issues.effects import SETTLE_S, describe
 from postroom.queue.outbox.model import Attempt, EffectFailed, Handler, PermanentFailure, RetryAfter
-from postroom.runners.checkout import GitError
 
 
 def handler(perform: Callable[[Attempt], Awaitable[Any]], *, timeout_s: float) -> Handler:

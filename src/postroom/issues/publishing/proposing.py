@@ -25,8 +25,9 @@ from postroom.issues.store import IssueStore
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.transitions import TodoTransaction
-from postroom.runners.checkout import Checkout, Pushed, remote_branch
+from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
+from postroom.runners.workspaces.push import Pushed, remote_branch
 from postroom.sources.connections import Connections
 from postroom.sources.trust import has_name
 from postroom.verify.evidence.model import PAGES

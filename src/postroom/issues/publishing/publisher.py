@@ -34,9 +34,10 @@ from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.model import Todo
-from postroom.runners.checkout import BranchPusher, Checkout, Pushed, remote_branch
+from postroom.runners.checkout import Checkout
 from postroom.runners.model import Run
 from postroom.runners.service import Runners
+from postroom.runners.workspaces.push import BranchPusher, Pushed, remote_branch
 from postroom.sources.connections import Connections
 from postroom.sources.settings import Source
 

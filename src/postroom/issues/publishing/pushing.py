@@ -20,9 +20,10 @@ from postroom.programs.markdown import quoted
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.requests import NewTodo
-from postroom.runners.checkout import BranchPusher, Checkout, Leaked, Pushed, PushRequest, remote_branch
+from postroom.runners.checkout import Checkout
 from postroom.runners.service import Runners
 from postroom.runners.status.visibility import Visibility
+from postroom.runners.workspaces.push import BranchPusher, Leaked, Pushed, PushRequest, remote_branch
 from postroom.sources.connections import Connections
 
 MAX_LEAKS = 5

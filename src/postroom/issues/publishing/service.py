@@ -16,8 +16,9 @@ from postroom.issues.publishing.status import read_status
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.model import Attempt
 from postroom.queue.outbox.service import Outbox
-from postroom.runners.checkout import PUSH_TIMEOUT_S, BranchPusher
 from postroom.runners.service import Runners
+from postroom.runners.workspaces.push import TIMEOUT_S as PUSH_TIMEOUT_S
+from postroom.runners.workspaces.push import BranchPusher
 from postroom.sources.connections import Connections
 
 REPLY_TIMEOUT_S = 120

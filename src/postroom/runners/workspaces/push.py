@@ -49,6 +49,40 @@ class CommitPolicy:
     """None once a person has released the publication."""
 
 
+@dataclass(frozen=True, kw_only=True)
+class PushRequest:
+    """A run's commit, and where it should go."""
+
+    run: Run
+    forge: Forge
+    url: str
+    """The repository that gets the branch."""
+    base_url: str
+    """The repository that has the bases. It differs from `url` if that is a fork."""
+    bases: Sequence[str]
+    """The branches that the work may be meant for, best first."""
+    commit_policy: CommitPolicy
+    issue: str = ""
+    """The only issue that the commit messages may close."""
+    is_update: bool = False
+    """Whether the branch has an open pull request."""
+    published: Sequence[str] = ()
+    """The branch's former heads on the forge."""
+    counterpart: str = ""
+    """A person's branch that gets the commits instead of the run's own. It is never created."""
+    may_send: bool = True
+    is_merged: bool = False
+    """Whether the branch was merged during the run. If it is gone, the base then stands for it."""
+    confirm: Callable[[], None] = lambda: None
+    """Called just before the push, which it prevents by raising."""
+    has_lease: Callable[[], bool] = lambda: True
+    """Called all through the push, which is interrupted once it returns False."""
+
+
+BranchPusher = Callable[[PushRequest], Pushed]
+"""Brings a run's commit to a forge, as `push_branch` does. It is called in a thread."""
+
+
 class Leaked(Exception):
     """The commits have secrets, so nothing was pushed."""
 
@@ -61,60 +95,48 @@ def remote_branch(run: Run) -> str:
     return subject_branch(run.branch or "")
 
 
-class Push:
-    """Pushes one run's commit to one repository. If that is a fork, the bases are at `base_url`."""
+def push_branch(request: PushRequest) -> Pushed:
+    """Fast-forward the run's branch on the forge, without restoring any of its former heads."""
+    return _Push(request).send()
 
-    def __init__(
-        self, run: Run, forge: Forge, url: str, *, base_url: str = "", commit_policy: CommitPolicy | None = None
-    ) -> None:
-        self._commit_policy = commit_policy or CommitPolicy()
-        self._run = run
-        self._forge = forge
-        self._url = url
-        self._base_url = base_url or url
-        self._git = Repository(run.repository or "")
-        self._heads = Heads(self._git, remote_branch(run))
 
-    def send(
-        self,
-        *,
-        bases: Sequence[str],
-        issue: str,
-        is_update: bool,
-        published: Sequence[str],
-        counterpart: str = "",
-        may_send: bool = True,
-        is_merged: bool = False,
-        confirm: Callable[[], None] = lambda: None,
-        has_lease: Callable[[], bool] = lambda: True,
-    ) -> Pushed:
-        """Fast-forward the branch on the forge. The base is the first of `bases` that has the run's starting point.
+class _Push:
+    """Pushes one run's commit to one repository."""
 
-        `counterpart` is a person's branch that gets the commits instead. It is never created. `is_merged` says that the
-        branch was merged during the run. If it is gone, the base then stands for it.
-        """
+    def __init__(self, request: PushRequest) -> None:
+        self._request = request
+        self._run = request.run
+        self._forge = request.forge
+        self._url = request.url
+        self._base_url = request.base_url or request.url
+        self._git = Repository(request.run.repository or "")
+        self._heads = Heads(self._git, remote_branch(request.run))
+
+    def send(self) -> Pushed:
         git = self._git
+        request = self._request
         run = self._run
-        branch = counterpart or remote_branch(self._run)
+        branch = request.counterpart or remote_branch(run)
         assert run.commit
         in_doubt = self._heads.in_doubt()
         for attempted in in_doubt:
             self._heads.end_push(attempted, has_arrived=self._forge_has(attempted))
         if self._base_url == self._url:
-            tips = self._fetch(self._url, [branch, *bases])
+            tips = self._fetch(self._url, [branch, *request.bases])
         else:
-            tips = self._fetch(self._base_url, bases) | self._fetch(self._url, [branch])
+            tips = self._fetch(self._base_url, request.bases) | self._fetch(self._url, [branch])
         tip = tips.get(branch, "")
-        if counterpart and not tip:
+        if request.counterpart and not tip:
             raise Rejected(f"the branch {branch} was deleted", hint=f"The work is on the local branch {run.branch}.")
-        base = self._choose_base(bases, tips, tip if is_update else "")
-        if not is_update and not git("diff-tree", "--merge-base", "--name-only", tips[base], run.commit):
+        base = self._choose_base(tips, tip if request.is_update else "")
+        if not request.is_update and not git("diff-tree", "--merge-base", "--name-only", tips[base], run.commit):
             return Pushed(state="empty", commit=run.commit, head=tip, base=base)
         kept = list(tips.values())
-        published = [*published, *self._heads.known()]
+        published = [*request.published, *self._heads.known()]
         # A commit that a person has removed keeps its id, or it could not be recognized below.
-        lost = rewrites.discarded(git, run.commit, published=published, kept=kept) if tip or is_merged else ""
-        commit, notes = self._rewrite(run.commit, issue=issue, published=[*kept, lost] if lost else kept)
+        has_history = tip or request.is_merged
+        lost = rewrites.discarded(git, run.commit, published=published, kept=kept) if has_history else ""
+        commit, notes = self._rewrite(run.commit, published=[*kept, lost] if lost else kept)
         if commit != run.commit:
             with suppress(GitError):  # a later run has moved the branch; publishing that run rewrites it
                 git("update-ref", "-m", "postroom: publish", f"refs/heads/{run.branch}", commit, run.commit)
@@ -122,25 +144,25 @@ class Push:
             is_sent = self._heads.pusher(commit) == run.id or commit in in_doubt
             return Pushed(state="pushed", commit=commit, head=tip, base=base, notes=notes, is_sent=is_sent)
         # Ask again: an earlier attempt may have pushed the rewritten commit itself.
-        is_restoring = (tip or is_merged) and rewrites.discarded(git, commit, published=published, kept=kept)
+        is_restoring = has_history and rewrites.discarded(git, commit, published=published, kept=kept)
         if is_restoring or (tip and not git.contains(commit, tip)):
             return Pushed(state="diverged", commit=commit, head=tip or tips[base], base=base)
-        if not may_send:
+        if not request.may_send:
             return Pushed(state="withheld", commit=commit, head=tip, base=base)
         self._upload(lfs.find_new(git, commit, published=kept))
-        confirm()
+        request.confirm()
         try:
-            self._push(commit, branch, tip=tip, has_lease=has_lease)
+            self._push(commit, branch, tip=tip)
         except Rejected:
             if self._fetch(self._url, [branch]).get(branch, "") != tip:
                 raise Temporary(f"{branch} changed during the push") from None
             raise
         return Pushed(state="pushed", commit=commit, head=commit, base=base, notes=notes, is_sent=True)
 
-    def _rewrite(self, commit: str, *, issue: str, published: Sequence[str]) -> Rewritten:
+    def _rewrite(self, commit: str, *, published: Sequence[str]) -> Rewritten:
         """Return the commit to push; raise Leaked."""
         git = self._git
-        policy = self._commit_policy
+        policy = self._request.commit_policy
         earlier = self._earlier_rewrites()
         for original, result in earlier.items():
             if commit in (original, result.commit):
@@ -152,7 +174,7 @@ class Push:
             published=published,
             rewritten={original: result.commit for original, result in earlier.items()},
             message=policy.message or self._run.title,
-            issue=issue,
+            issue=self._request.issue,
         )
         if policy.search and policy.search.find(git, commit, published=published):
             new = rewrite.apply(commit, squash=True)
@@ -187,7 +209,7 @@ class Push:
                 except GitError:
                     raise error from None
 
-    def _push(self, commit: str, branch: str, *, tip: str, has_lease: Callable[[], bool]) -> None:
+    def _push(self, commit: str, branch: str, *, tip: str) -> None:
         """Move the branch on the forge from `tip` to `commit`.
 
         `commit` contains `tip`, so `--force-with-lease` only refuses a branch that was just reset or deleted.
@@ -199,7 +221,7 @@ class Push:
         git = self._git.using(**self._forge.git_environment(resend=False))
         self._heads.begin_push(commit, self._run.id)
         try:
-            with git.stream(*arguments, timeout_s=TIMEOUT_S, only_while=has_lease) as output:
+            with git.stream(*arguments, timeout_s=TIMEOUT_S, only_while=self._request.has_lease) as output:
                 output.read()
         except GitError as error:
             if _REFUSED.search(str(error)):  # the forge may have kept the objects all the same
@@ -221,11 +243,12 @@ class Push:
                 return False
             raise
 
-    def _choose_base(self, bases: Sequence[str], tips: dict[str, str], tip: str) -> str:
+    def _choose_base(self, tips: dict[str, str], tip: str) -> str:
         """Return the first base that has the run's starting point.
 
         Refuse a starting point that is not on the forge: the push would publish the user's own local commits.
         """
+        bases = self._request.bases
         start = self._run.base_commit or ""
         for base in bases:
             if any(self._git.contains(commit, start) for commit in (tips.get(base), tip) if commit):
