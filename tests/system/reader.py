@@ -69,9 +69,9 @@ class Reader:
                 output = latest
                 changed_at = time.monotonic()
                 self.answer(output)
+            if output.endswith("$ ") and fit(expected, output[:-2]):  # the output may lack a last newline
+                return
             if f"\n{output}".endswith("\n$ "):
-                if fit(expected, output[:-2]):
-                    return
                 break
             is_quiet = output and time.monotonic() > changed_at + 1
             if LASTING.search(command) and is_quiet and fit(f"{expected.strip()}…", output):
