@@ -97,7 +97,7 @@ def start_checker(
     # The shell exits at once, so the checker is no child of the agent program, which might end it or wait for it.
     detach = ["/bin/sh", "-c", 'exec 3<&0; "$@" <&3 3<&- >&2 & echo $!', "sh"]
     with (
-        log.open("w") as errors,
+        log.open("a") as errors,
         subprocess.Popen(
             [*detach, sys.executable, "-P", "-m", "postroom.checker.process"],
             env=variables,
