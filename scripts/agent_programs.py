@@ -23,7 +23,7 @@ PROGRAMS = {
     "opencode-1.14": ("opencode-ai@1.14.34", OPENCODE),
     "gemini": ("@google/gemini-cli@0.72.0", "@google/gemini-cli/bundle/gemini.js"),
     "copilot": ("@github/copilot@1.0.102", f"@github/copilot-linux-{CPU}/copilot"),
-    "qwen": ("@qwen-code/qwen-code@0.24.4", "@qwen-code/qwen-code/cli-entry.js"),
+    "qwen": ("@qwen-code/qwen-code@0.35.1", "@qwen-code/qwen-code/cli-entry.js"),
 }
 """Each one's package, and its program there. opencode 1.14 may begin a turn while another one runs in the session."""
 ISOLATED = ["unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"]

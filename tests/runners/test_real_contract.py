@@ -52,7 +52,8 @@ async def test_a_failed_check_goes_back_to_the_same_conversation(site):
     assert site.cart(run) == "full"
     assert "First try." in site.heard("assistant")
     assert "the cart is half" in site.heard("user")
-    assert (run["input_tokens"], run["output_tokens"]) == (6, 6)
+    requests = 6 + site.model.searches
+    assert (run["input_tokens"], run["output_tokens"]) == (requests, requests)
     assert bool(run["cost_usd"]) == (site.program == "claude")
 
 
@@ -62,13 +63,14 @@ async def test_an_answer_continues_the_same_conversation(site):
     async with site.serving():
         todo, first = await site.work()
         assert (todo["state"], todo["blocked"], first["note"]) == ("pending", "answer", "Which fruit?")
+        assert first["output_tokens"] == 2 + site.model.searches
         await site.boss.request("POST", f"/v1/todos/{todo['id']}/answer", {"answer": "Take plums."})
         todo, second = await site.ended(2)
     assert (todo["state"], todo["attempt"], todo["result"], site.cart(second)) == ("done", 1, "built", "plums")
     assert second["session"] == first["session"]
     assert "I have asked." in site.heard("assistant")
     assert "Take plums." in site.heard("user")
-    assert (first["output_tokens"], second["output_tokens"]) == (2, 3)
+    assert first["output_tokens"] + second["output_tokens"] == 5 + site.model.searches
 
 
 async def test_a_429_and_a_401_pause_the_runner_and_cost_no_attempt(site):

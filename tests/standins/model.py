@@ -78,6 +78,8 @@ class Model:
         """What each request to Anthropic's or OpenAI's API is said to have used."""
         self.served = 0
         """How many requests it has answered, including those for a title or a summary."""
+        self.searches = 0
+        """How many of them have looked up a hidden tool."""
         self.think_s = 0.0
         self.at_once = self.most_at_once = 0
         model = self
@@ -143,25 +145,41 @@ class Model:
 
     def next_step(self, turns: list[Turn], tools: list[str]) -> Step:
         """Return what the assistant does now, by how often it has spoken."""
-        if not tools:  # a title for the conversation, or the like
+        if not set(tools) - {"respond_in_schema"}:  # a title for the conversation, a note to remember, or the like
             return "ok"
+        searches = [turn.text for turn in turns if turn.role == "tool" and turn.text.startswith("<functions>")]
+        spoken = sum(turn.role == "assistant" for turn in turns) - len(searches)
+        step = self.script[spoken] if spoken < len(self.script) else "I have read it."
+        hidden = _find_hidden_tool(step, tools)
+        if hidden and not any(f'"{hidden}"' in search for search in searches):
+            self.searches += 1
+            return "tool_search", {"query": f"select:{hidden}"}
         self.asked.append(turns)
         self.tools = tools
         self.at_once += 1
         self.most_at_once = max(self.at_once, self.most_at_once)
         time.sleep(self.think_s)
         self.at_once -= 1
-        spoken = sum(turn.role == "assistant" for turn in turns)
-        step = self.script[spoken] if spoken < len(self.script) else "I have read it."
         if isinstance(step, str):
             return step
-        name = next((tool for tool in tools if step[0] in (tool, re.sub(r".*(__|postroom[_-])", "", tool))), None)
+        name = _find_tool(step[0], tools)
         arguments, shown = json.dumps(step[1]), "\n".join(turn.text for turn in turns)
         for mark, pattern in (("$td", r"td_[0-9a-f-]{36}"), ("$ls", r"ls_[0-9a-f-]{36}")):
             arguments = arguments.replace(mark, (re.findall(pattern, shown) or ["?"])[-1])
-        if not name and "tool_call" in tools:  # Qwen Code does not show the tools of MCP servers
-            return "tool_call", {"name": f"mcp__postroom__{step[0]}", "arguments": json.loads(arguments)}
+        if hidden:
+            return "tool_call", {"name": hidden, "arguments": json.loads(arguments)}
         return (name, json.loads(arguments)) if name else f"There is no tool {step[0]} among {tools}."
+
+
+def _find_tool(name: str, tools: list[str]) -> str | None:
+    return next((tool for tool in tools if name in (tool, re.sub(r".*(__|postroom[_-])", "", tool))), None)
+
+
+def _find_hidden_tool(step: Step, tools: list[str]) -> str | None:
+    """Qwen Code may not show the tools of MCP servers. The model then looks each up, which is no step of a script."""
+    if isinstance(step, str) or _find_tool(step[0], tools) or "tool_call" not in tools:
+        return None
+    return f"mcp__postroom__{step[0]}"
 
 
 def _set_usage(events: list[Event], speak: Any, input: int, output: int) -> None:

@@ -30,6 +30,7 @@ def build(client: str, server: list[str]) -> dict[Path, bytes]:
         "args": server[1:],
         "env": {"POSTROOM_DATA": data},  # Codex passes on only the variables named here
         "alwaysLoad": True,  # else Claude Code has to search for them
+        "alwaysLoadTools": True,  # the same for Qwen Code
         "default_tools_approval_mode": "approve",  # else `codex exec` refuses them
     }
     if client == "codex":

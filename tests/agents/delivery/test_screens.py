@@ -48,6 +48,7 @@ FREE, WORKS, NOT_READY = "free", "works", "not ready"
         ("Gemini CLI", GEMINI % ("", "half a thought"), "typed: half a thought"),
         ("Gemini CLI", GEMINI % (" ⠋ Thinking... (esc to cancel, 1s)", ""), WORKS),
         ("Qwen Code", QWEN % ("", "  Type your message or @path/to/file"), FREE),
+        ("Qwen Code", f"  {RULE}\n  *   Type your message or @path/to/file\n  {RULE}\n  shop", FREE),
         ("Qwen Code", QWEN % ("  .. Summoning gremlins... (1s · esc to cancel)", ""), WORKS),
         ("Qwen Code", "  Allow execution of: 'touch'?   █\n\n  › 1. Yes   █", "asks: Allow execution of: 'touch'?"),
         ("Copilot CLI", COPILOT % ("", "Interactive · / commands"), FREE),
