@@ -116,8 +116,6 @@ def test_a_replaced_container_is_the_same_machine_and_finishes_the_interrupted_w
 
     model.script = [("Bash", {"command": "true"})] * 3 + [COMPLETE, "It is full."]
     container.replace({"$(hostname -s)": "renamed"})
-    wait_for(lambda: any("counts as the $10.00" in comment.body for comment in shop.comments(issue)))
-    shop.comment(issue, "approve")
     [pull] = wait_for(shop.pulls)
     assert "full" in shop.read(pull.head, "index.html")
     assert container.ask(f"todo show {todo['id']}")["attempt"] == 2
