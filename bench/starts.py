@@ -24,7 +24,7 @@ from runners.repositories import sh
 from testbed import Testbed, count, serve_local_gitea, serve_local_postgres
 
 CURRENT = "this version"
-RELEASES = benchmark.size(["0.6.0", "0.5.0"], smoke=["0.5.0"])
+RELEASES = benchmark.size(["0.7.0"], smoke=["0.7.0"])
 WARM_UP_ROUNDS = benchmark.size(1, smoke=0)
 IDLE_S = benchmark.size(0.5, smoke=0)
 """The pause after each measurement, in which a daemon ends its background work."""
