@@ -77,6 +77,13 @@ def test_launchd_gets_a_file_that_it_can_read(tmp_path: Path, monkeypatch: pytes
         assert (tmp_path / "Library/LaunchAgents/postroom.plist").exists() == (command == "install")
 
 
+def test_uninstall_without_a_service_names_the_way_to_stop_the_daemon(tmp_path):
+    variables = dict.fromkeys(("HOME", "XDG_CONFIG_HOME", "POSTROOM_DATA"), str(tmp_path))
+    result = invoke("service", "uninstall", variables=variables)
+    assert result.returncode == 0, result.stderr
+    assert "postroom serve --stop" in result.stdout
+
+
 def test_install_carries_variables_over_and_names_the_rest(tmp_path):
     (tmp_path / "systemctl").write_text("#!/bin/sh\n")
     (tmp_path / "systemctl").chmod(0o755)

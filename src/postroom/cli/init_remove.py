@@ -62,7 +62,7 @@ def _describe_rest(removal: Removal) -> Rows:
         with suppress(PostroomError):
             found = [each for each in call("GET", "/v1/status")["queues"] if each["queue"] == queue]
             count = str(sum(each[state] for each in found for state in OPEN_STATES) or "")
-        rows += [("todos", f"{count} that are open, with no runner: postroom todo list -q {queue}")] * bool(count)
+        rows += [("todos", f"{count} still open, with no runner: postroom todo list -q {queue}")] * bool(count)
     rows.append(("history", f"finished todos and the logs of runs, in {removal.data}"))
     other = "which other settings use" if removal.leaves_others else "until you run: postroom service uninstall"
     return rows + [("service", f"the daemon, {other}")] * service.find_unit().file.exists()

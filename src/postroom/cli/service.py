@@ -174,6 +174,10 @@ def resume() -> None:
 def uninstall() -> None:
     """Stop the daemon and remove the service."""
     unit = find_unit()
+    if not unit.file.exists():
+        advice = "To stop a daemon that runs in the background: postroom serve --stop"
+        output.answer({"removed": None}, f"No service is installed. {advice}")
+        return
     _run(unit.stop)
     unit.file.unlink(missing_ok=True)
     output.answer({"removed": str(unit.file)}, f"Removed {unit.file}.")
