@@ -78,7 +78,9 @@ async def test_a_team_finishes_a_plan_despite_a_question_a_failure_and_two_kills
     desk.kill_agent("ann")
     ann.steps = []
     await until(lambda: "has lost its worker ann" in str(lead.heard))
-    assert "ann has gone, and work waits for it" in desk.home.run("postroom status || true")
+    status = desk.home.run("postroom status || true")
+    assert "ann has gone, and work waits for it" in status
+    assert "start ann again with the same command" in status
     await desk.enter("ann", COMMANDS["ann"])
 
     await until(desk.shop.joinpath("killed-daemon").exists)

@@ -46,6 +46,14 @@ def _describe_place(agent: dict[str, Any]) -> str:
     return f"{folder} ({agent['branch']})" if agent["branch"] else folder
 
 
+def _describe_verdict(agent: dict[str, Any]) -> str | None:
+    if label := label_of(agent):
+        return label
+    if agent["check"]:
+        return "none yet"
+    return None if _describe_state(agent) == "away" else "no check"  # a check ends with its program
+
+
 AGENTS = [
     Column("AGENT", lambda agent: agent["name"]),
     Column("STATE", _describe_state, text=True),
@@ -54,7 +62,7 @@ AGENTS = [
     Column("WHERE", _describe_place, rank=3),
     Column("SEEN", lambda agent: age(agent["seen_at"]), rank=1),
 ]
-CHECK = Column("LAST VERDICT", lambda agent: label_of(agent) or ("none yet" if agent["check"] else "no check"))
+CHECK = Column("LAST VERDICT", _describe_verdict)
 
 
 @click.command(cls=Command)

@@ -25,7 +25,7 @@ async def test_a_creator_hears_that_only_the_dead_worker_may_take_its_todo(team,
     todo = await ann.claim(await lead.create("inbox", "Run the tests", assignee="ann"))
     await team.kill(ann, "ann")
     [notice] = await team.mail(lead)
-    assert notice.endswith("Tell your user that it is assigned to ann.\nIts title: Run the tests")
+    assert notice.endswith("Tell your user that it waits until ann works again.\nIts title: Run the tests")
     await person.update(todo, assignee="")
     assert await team.mail(lead, after_s=61) == []
 

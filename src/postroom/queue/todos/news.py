@@ -30,7 +30,7 @@ WORDING = {
     "cancelled": "Stop working on the todo {id}: {note}",
     "taken_back": "Stop working on the todo {id}: {note}",
     "abandoned": ABANDONED + " It is not assigned, so you need do nothing." + TITLE,
-    "abandoned_assigned": ABANDONED + " Tell your user that it is assigned to {assignee}." + TITLE,
+    "abandoned_assigned": ABANDONED + " Tell your user that it waits until {assignee} works again." + TITLE,
     "prompted": TODO + " is held up: {agent} has been waiting for minutes at a prompt for its user." + TITLE,
     "steps_ended": "You still hold the todo {id}, and none of the todos that you created for it is under way.",
     "outage": "Postroom was restarted, and you still hold the todo {id}. If a call failed meanwhile, repeat it.",

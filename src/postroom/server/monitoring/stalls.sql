@@ -20,9 +20,9 @@ left join todos on {holders.is_last_claim}
 order by takers.name;
 
 -- name: agents
--- Who, what, why, since when, and a command that helps.
+-- Who, what, why, since when, and what helps. The command that started an agent is not stored.
 select name, name || ' has gone, and work waits for it', title, seen_at,
-       'postroom run --name ' || name || ' -- ' || coalesce(program, 'claude')
+       'start ' || name || ' again with the same command, so that it keeps its folder and its check'
 from (
   select *, (select title from todos where assignee = name and {todos.claimable} order by assignee, queue limit 1) as title
   from agents
@@ -46,7 +46,7 @@ where endpoint_id is not null and status = 'is idle' and status_since < {now} - 
   and {holders.awaits} is null
 union all
 select agent, 'the checker of ' || agent || ' has died', 'it gets no todos until it is started again', seen_at,
-       'postroom run --name ' || agent || ' --check … -- PROGRAM'
+       'quit ' || agent || ', and start it again with the same command'
 from {checks.current}
 where is_dead
 order by 1;
