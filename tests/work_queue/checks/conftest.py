@@ -45,7 +45,7 @@ class CheckedAgent:
             "POST", f"/v1/todos/{todo.id}/complete", {"lease_id": todo.lease_id, "result": "OK"}
         )
 
-    async def answer(self, verdict, report=None, **work):
+    async def answer(self, verdict, report=None, output="", **work):
         request = await self.next_request()
         work = {
             "agent": self.name,
@@ -54,7 +54,8 @@ class CheckedAgent:
             "repository": "shop",
             "commit": COMMIT,
         } | work
-        answer = {"work": work, "text": f"It has {verdict}.", "is_refused": verdict == "failed", "report": report}
+        text = f"It has {verdict}.{output}"
+        answer = {"work": work, "text": text, "is_refused": verdict == "failed", "report": report}
         await self.call_as_checker("PUT", f"/answers/{request['id']}", answer)
         return request
 

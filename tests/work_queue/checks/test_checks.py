@@ -42,10 +42,10 @@ async def test_no_interface_completes_without_a_verdict(ann, person, post):
 async def test_the_tool_reports_a_refusal_as_an_error(ann, person):
     todo = await ann.claim(await person.create("inbox", "X"))
     calling = asyncio.create_task(tool_result(ann.client, "complete", id=todo.id, lease_id=todo.lease_id))
-    await ann.answer("failed")
+    await ann.answer("failed", output="\n1 failed")
     result = await calling
     assert result["isError"]
-    assert result["content"][0]["text"].startswith("check_failed: It has failed.")
+    assert result["content"][0]["text"].startswith("check_failed: It has failed.\n1 failed\n\nthe todo is still yours")
 
 
 @pytest.mark.parametrize(("verdict", "mails"), [("failed", 1), ("passed", 0)])

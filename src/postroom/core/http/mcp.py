@@ -214,5 +214,8 @@ def _plain(schema: Any) -> Any:
 
 def _refusal(error: PostroomError) -> CallToolResult:
     shown = error.as_json()
-    text = ": ".join(part for part in (error.code, error.field, str(error), error.hint) if part)
+    text = ": ".join(part for part in (error.code, error.field, str(error)) if part)
+    if error.hint:
+        separator = "\n\n" if "\n" in text else ": "  # after a command's output, it would read as a part of that
+        text += separator + error.hint
     return CallToolResult(content=[TextContent(type="text", text=text)], structured_content=shown, is_error=True)
