@@ -34,7 +34,8 @@ def test_markdown_sorts_in_the_lines_of_a_run_and_has_the_other_notes_under_the_
     report = markdown.render(FINDINGS, commit="abc", more_lines=["⚠️ Squashed", "▫️ Refused", "[The run](url)"])
     summary, details = report.split("<details>")
     assert summary.index("Squashed") < summary.index("✅")
-    assert summary.endswith("- ▫️ Refused (+3 notes under Details)\n\n[The run](url)\n\n")
+    notes = "- ▫️ Refused; 1 check of CI did not run here (+3 notes under Details)"
+    assert summary.endswith(f"{notes}\n\n[The run](url)\n\n")
     assert details.count("▫️") == 3
 
 
@@ -49,3 +50,8 @@ def test_only_the_review_speaks_of_the_test_of_a_fixed_finding(kind):
     assert with_review([Finding.about(kind, ["test_cents.py"], tests=["test_cents"])], [fixed]) == [fixed]
     both = Finding.about(kind, ["test_cents.py", "test_tax.py"], tests=["Cart::test_cents", "test_tax"])
     assert with_review([both], [fixed]) == [Finding.about(kind, ["test_tax.py"], tests=["test_tax"]), fixed]
+
+
+def test_checks_that_did_not_run_are_mentioned_even_if_their_names_are_too_long():
+    omitted = Finding.about("ci_checks_not_run", names=["pre-commit run " * 10, "mypy ."])
+    assert text.render([omitted], commit="abc").endswith("\n▫️ 2 checks of CI did not run here (+1 note with --verbose)")

@@ -24,6 +24,8 @@ class Line(NamedTuple):
     level: Level
     text: str
     is_essential: bool = False
+    gist: str = ""
+    """What is still shown of a note that is folded."""
 
     @property
     def on_one_line(self) -> str:
@@ -73,7 +75,7 @@ class Summary:
             is_plain_pass = finding.kind == "check_passes" and not addition
             if is_plain_pass and follows_pass:
                 text = f"{lines.pop().text}; {text}"
-            lines.append(Line(finding.level, text, finding.kind in _ESSENTIAL))
+            lines.append(Line(finding.level, text, finding.kind in _ESSENTIAL, _gist_of(finding)))
             follows_pass = is_plain_pass
         return lines
 
@@ -122,7 +124,9 @@ def fold_notes(lines: Sequence[Line], where: str) -> tuple[list[Line], list[Line
     hidden = [note for note in notes if not note.is_essential and note.text not in texts]
     if hidden:
         count = f"1 note {where}" if len(hidden) == 1 else f"{len(hidden):,} notes {where}"
-        texts.append(f"{texts.pop()} (+{count})" if texts else count)
+        last = [texts.pop()] if texts else []
+        last += [note.gist for note in hidden if note.gist]
+        texts.append(f"{'; '.join(last)} (+{count})" if last else count)
     return [line for line in lines if line.level != "note"] + [Line("note", text) for text in texts], hidden
 
 
@@ -138,6 +142,13 @@ def details_of(finding: Finding, quote: Quote = str) -> list[Detail]:
         details.append(Detail(finding.describe_test(quote), finding.test_source))
         details.append(Detail("Its failure", finding.output))
     return details
+
+
+def _gist_of(finding: Finding) -> str:
+    if finding.kind != "ci_checks_not_run":
+        return ""
+    checks = "check" if finding.count == 1 else "checks"
+    return f"{finding.count:,} {checks} of CI did not run here"
 
 
 def _rank(finding: Finding) -> tuple[int, bool, bool]:
