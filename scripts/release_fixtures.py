@@ -7,6 +7,7 @@ import asyncio
 import json
 import os
 import platform
+import shlex
 import shutil
 import socket
 import subprocess
@@ -145,6 +146,21 @@ async def store_steering(admin: Client, data: Path, run: str) -> str:
     return follow_up.id
 
 
+async def store_checked_work(admin: Client, data: Path) -> str:
+    """Let a script complete a todo under `postroom run --check`, and return the todo's id."""
+    todo = await admin.create("cards", TEXT, assignee="carol")
+    postroom = shlex.join([sys.executable, "-m", "postroom"])
+    commit = "git -c user.name=test -c user.email=test@example.com commit -qm cards"
+    steps = [f"{postroom} todo claim {todo.id}", "echo cards > cards.txt", "git add .", commit]
+    steps.append(f"{postroom} todo complete {todo.id}")
+    options = ["--name", "carol", "--queue", "cards", "--check", "test -f cards.txt"]
+    clone = Path.home() / f"cards-{data.name}"
+    await asyncio.to_thread(subprocess.run, ["git", "clone", "-q", Path.home() / "shop", clone], check=True, timeout=60)
+    await asyncio.to_thread(run_postroom, data, "run", *options, "--", "sh", "-c", " && ".join(steps), folder=clone)
+    shutil.rmtree(clone)  # the daemon would read the agent's branch there, and the tests lack the folder
+    return todo.id
+
+
 async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
     """Fill a running daemon, and return what the tests expect of its data."""
     async with client(data, "admin") as admin, client(data, "anna") as anna, client(data, "bob") as bob:
@@ -156,6 +172,7 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
         run = await wait_for_run(admin, todos["run"])
         todos["taken"] = await store_take(admin, data, run)
         todos["steered"] = await store_steering(admin, data, run)
+        todos["checked"] = await store_checked_work(admin, data)
         await admin.request("POST", "/v1/tokens", {"name": "viewer", "role": "reader"})
         invitation = await admin.request("POST", "/v1/invitations", {"name": "guest", "role": "reader"})
         [plan] = [todo.id for todo in (await admin.list_todos()).todos if todo.blocked == "answer"]
@@ -190,11 +207,10 @@ async def write_interface(data: Path, file: Path) -> None:
     file.write_text("\n".join(entries) + "\n")
 
 
-def run_postroom(data: Path, *arguments: str | Path, **environment: str) -> None:
+def run_postroom(data: Path, *arguments: str | Path, folder: Path | None = None, **environment: str) -> None:
     variables = os.environ | environment | {"POSTROOM_DATA": str(data)}
-    subprocess.run(
-        [sys.executable, "-m", "postroom", *arguments], env=variables, stdout=subprocess.DEVNULL, check=True, timeout=60
-    )
+    command = [sys.executable, "-m", "postroom", *arguments]
+    subprocess.run(command, cwd=folder, env=variables, stdout=subprocess.DEVNULL, check=True, timeout=60)
 
 
 def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
