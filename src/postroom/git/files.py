@@ -1,6 +1,5 @@
 """Lock, delete and measure folders that other processes use, or that an agent has written to."""
 
-import fcntl
 import os
 import threading
 import time
@@ -9,6 +8,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from itertools import chain
 from pathlib import Path
 
+from postroom.core.file_locks import acquire_lock
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.repository import TIMEOUT_S, GitError
 
@@ -23,17 +23,12 @@ class Busy(GitError):
 @contextmanager
 def locked(path: Path, *, timeout_s: float = TIMEOUT_S, shared: bool = False) -> Iterator[None]:
     """Hold a lock on an existing file or folder."""
-    deadline = time.monotonic() + timeout_s
     descriptor = os.open(path, os.O_RDONLY)
     try:
-        while True:
-            try:
-                fcntl.flock(descriptor, (fcntl.LOCK_SH if shared else fcntl.LOCK_EX) | fcntl.LOCK_NB)
-                break
-            except BlockingIOError:
-                if time.monotonic() > deadline:
-                    raise Busy(f"another run still holds the lock on {path}") from None
-                time.sleep(0.02)
+        try:
+            acquire_lock(descriptor, timeout_s=timeout_s, shared=shared)
+        except TimeoutError:
+            raise Busy(f"another run still holds the lock on {path}") from None
         yield
     finally:
         os.close(descriptor)

@@ -2,7 +2,6 @@
 
 import asyncio
 import errno
-import fcntl
 import json
 import os
 import socket
@@ -15,6 +14,7 @@ from pathlib import Path
 from postroom.agents.coordination.operations import Answer, Capture, Operations, refuse
 from postroom.agents.identity.service import Agents
 from postroom.agents.messages.service import Messages
+from postroom.core.file_locks import acquire_lock
 from postroom.core.settings import Settings
 from postroom.errors import Forbidden, Invalid, PostroomError, TooLarge, Unavailable
 
@@ -83,7 +83,7 @@ def listen(path: Path) -> socket.socket:
     listener, probe = socket.socket(socket.AF_UNIX), socket.socket(socket.AF_UNIX)
     folder, found = os.open(path.parent, os.O_RDONLY), errno.ENOENT
     try:
-        fcntl.flock(folder, fcntl.LOCK_EX)  # of two daemons that start at once, the second one finds the first
+        acquire_lock(folder, timeout_s=LIMIT_S)  # of two daemons that start at once, the second one finds the first
         probe.setblocking(False)
         found = probe.connect_ex(str(path))
         if path.exists() and not path.is_socket():

@@ -27,10 +27,12 @@ from postroom.core.db.engine import (
 )
 from postroom.core.db.schema import migrate
 from postroom.core.db.signals import Signals
+from postroom.core.file_locks import acquire_lock
 from postroom.errors import Conflict, Invalid, Unavailable
 
 T = TypeVar("T")
 
+LOCK_TIMEOUT_S = 10
 READERS = 4
 DURABLE = "pragma synchronous = full; pragma fullfsync = on"
 """On macOS a plain fsync leaves the data in the drive's cache. Other systems ignore `fullfsync`."""
@@ -240,7 +242,11 @@ def find_damage(path: Path) -> str | None:
 def lock_shared(path: Path) -> Any:
     """Mark the file as used by an embedded client for as long as the returned file is open."""
     file = path.with_name(f"{path.name}.clients").open("a")
-    fcntl.flock(file, fcntl.LOCK_SH)  # `lock` holds it only for an instant
+    try:
+        acquire_lock(file.fileno(), timeout_s=LOCK_TIMEOUT_S, shared=True)  # `lock` holds it only for an instant
+    except TimeoutError as error:
+        file.close()
+        raise Unavailable(f"{path} cannot be opened: {error}", hint=f"lsof {file.name}") from None
     return file
 
 
