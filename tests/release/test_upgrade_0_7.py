@@ -159,14 +159,14 @@ def test_claude_code_goes_on_with_the_plugin_of_the_release(installation, is_res
     )
     claim = ("claim_next", {"wait_s": 0})
     finish = [("Bash", {"command": feature("tax")}), ("complete", {"id": "$td", "lease_id": "$ls"}), "It is built."]
-    user.model.script = [claim, "Which rate?", *([claim] if is_restarted else []), *finish]
+    user.model.script = [claim, "Which rate?", "I wait for the rate.", *finish]  # a hook reminds it of its todo
 
     with daemon(data, "", python=installation.python) as admin:
         user.home.run("postroom setup claude")
         pane = user.open(launch)
         wait_for(lambda: [agent["status"] for agent in user.ask("agents")] == ["is idle"])
         todo = admin.create("inbox", "Tax")
-        user.see(pane, "Which rate?")
+        user.see(pane, "I wait for the rate.")
     plugin = {file: file.read_bytes() for file in (data / "plugins").rglob("*.json")}
 
     installation.upgrade()
@@ -175,6 +175,7 @@ def test_claude_code_goes_on_with_the_plugin_of_the_release(installation, is_res
         if is_restarted:
             user.find_program(pane).kill()
             wait_for(lambda: admin.get(todo.id).state == "pending")
+            user.model.script = [claim, *finish]
             user.open(launch)
         else:
             user.wake("ann", "The rate is 19 percent.")
