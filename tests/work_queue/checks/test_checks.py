@@ -5,7 +5,10 @@ import asyncio
 import pytest
 
 import postroom
+from engines import on_postgresql
 from postroom.errors import CheckFailed, Conflict, Forbidden, Invalid, NotFound
+from postroom.queue.todos.requests import Outcome
+from postroom.queue.todos.store import TodoStore
 from runners.tool_calls import tool_result
 from work_queue.checks.conftest import COMMIT
 
@@ -221,3 +224,18 @@ async def test_three_broken_turns_are_mailed_and_then_none_until_a_person_begins
     assert [len(await break_turn()) for _ in range(4)] == [1, 1, 1, 0]
     await post.let_pass(10)
     assert await break_turn() == ["Your last turn has broken the check.\ntest_total fails"]
+
+
+@on_postgresql
+async def test_a_completion_does_not_read_all_todos(post, person):
+    for _ in range(3):
+        await person.request("POST", "/v1/todos/batch", {"todos": [{"queue": "inbox", "title": "X"}] * 1000})
+    [todo] = await person.claim_next(["inbox"])
+    count_scans = "select seq_scan from pg_stat_xact_user_tables where relid = 'todos'::regclass"
+
+    async def complete(tx):
+        before = await tx.execute(count_scans)
+        assert await TodoStore(tx).complete([Outcome(id=todo.id, lease_id=todo.lease_id, outcome="done")])
+        assert await tx.execute(count_scans) == before
+
+    await post.app.state.database.transaction(complete)
