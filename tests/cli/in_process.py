@@ -27,11 +27,16 @@ class Keyboard(str):
 
 
 def invoke(*words, variables, folder=".", typed="", program="postroom"):
-    """Run a command with exactly these variables, and return what `subprocess.run` would."""
+    """Run a command with exactly these variables, and return what `subprocess.run` would.
+
+    `typed` is the standard input: a text, or an open file.
+    """
     assert "POSTROOM_DATA" in variables, "the default is the developer's own data folder"
     argv = [str(Path(sys.executable).with_name(program)), *map(os.fsdecode, words)]
-    stdin = _stream(typed)
-    stdin.isatty = lambda: isinstance(typed, Keyboard)
+    stdin = typed
+    if isinstance(typed, str):
+        stdin = _stream(typed)
+        stdin.isatty = lambda: isinstance(typed, Keyboard)
     stdout = _stream()
     stderr = _stream(errors="backslashreplace")
     with (

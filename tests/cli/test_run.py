@@ -13,7 +13,7 @@ from unittest.mock import MagicMock, Mock
 import psutil
 import pytest
 
-from cli.in_process import Keyboard, environment, invoke
+from cli.in_process import environment, invoke
 from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.cli import background, init, launch_options, run, service, service_environment
@@ -55,12 +55,27 @@ def outside(monkeypatch):
     return outside
 
 
+@pytest.fixture
+def terminal():
+    """A function that types a text on a real terminal, and returns that terminal."""
+    keyboard, device = os.openpty()
+    with open(device) as stdin:
+
+        def type_(text):
+            os.write(keyboard, text.encode())
+            return stdin
+
+        yield type_
+    os.close(keyboard)
+
+
 def launch(variables, line="-- claude", typed=""):
     return invoke("run", *line.split(), variables=variables, folder=variables["HOME"], typed=typed)
 
 
-def test_one_answer_starts_connects_and_approves_until_it_is_forgotten(variables, outside):
-    first = launch(variables, "--channel news -- claude", Keyboard("y\n"))
+@pytest.mark.parametrize("answer", ["y\n", "\n", " Yes \n"])
+def test_one_answer_starts_connects_and_approves_until_it_is_forgotten(variables, outside, terminal, answer):
+    first = launch(variables, "--channel news -- claude", terminal(answer))
     for undo in ("run --forget", "serve --stop", "setup claude --remove"):
         assert f": postroom {undo}\n" in first.stderr
     assert outside.call.call_args.args[2] == {"queues": ["inbox"], "channels": ("news",), "has_tools": True}
@@ -73,18 +88,42 @@ def test_one_answer_starts_connects_and_approves_until_it_is_forgotten(variables
     assert outside.execv.call_args.args[1] == ["claude"]
 
 
-@pytest.mark.parametrize("typed", [Keyboard("n\n"), "y\n"], ids=["no", "pipe"])
-def test_nothing_changes_without_a_persons_yes(variables, outside, tmp_path, typed):
-    result = launch(variables, typed=typed)
+@pytest.mark.parametrize("answer", ["n\n", "what?\n", "\x04", None], ids=["no", "other", "ctrl-d", "pipe"])
+def test_nothing_changes_without_a_persons_yes(variables, outside, terminal, tmp_path, answer):
+    result = launch(variables, typed=terminal(answer) if answer else "y\n")
     assert result.returncode == 3
     assert "postroom run --yes -- claude" in result.stderr
     assert os.listdir(tmp_path) == ["bin"]
     assert not outside.mock_calls
 
 
-def test_with_a_daemon_it_warns_and_does_not_ask(variables, outside):
+def test_the_question_ends_without_consent_when_a_daemon_starts(variables, outside, terminal, monkeypatch, tmp_path):
+    monkeypatch.setattr(background, "is_answering", Mock(side_effect=[False, True]))
+    result = launch(variables, typed=terminal("y"))
+    assert "Go ahead? [Y/n]: \nA daemon has started meanwhile" in result.stderr
+    assert outside.execv.call_args.args[1] == ["claude"]
+    assert not outside.spawn.called
+    assert not (tmp_path / "d" / run.CONSENT_FILE).exists()
+    assert terminal("hello\n").readline() == "hello\n"
+
+
+def test_a_yes_in_another_terminal_answers_the_open_question(variables, outside, terminal, monkeypatch, tmp_path):
+    def agree_elsewhere():
+        yield False
+        (tmp_path / "d").mkdir()
+        (tmp_path / "d" / run.CONSENT_FILE).touch()
+        while True:
+            yield True
+
+    monkeypatch.setattr(background, "is_answering", Mock(side_effect=agree_elsewhere()))
+    assert launch(variables, typed=terminal("")).returncode == 0
+    assert outside.execv.call_args.args[1] == ["claude", ALLOW]
+    assert not outside.spawn.called
+
+
+def test_with_a_daemon_it_warns_and_does_not_ask(variables, outside, terminal):
     outside.spawn()
-    result = launch(variables, typed=Keyboard(""))
+    result = launch(variables, typed=terminal(""))
     assert "lacks Postroom's tools. To add them: postroom run --yes -- claude" in result.stderr
     assert "start it in tmux" in result.stderr
     assert outside.call.call_args.args[2]["has_tools"] is False

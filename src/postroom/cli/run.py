@@ -1,8 +1,10 @@
 """`postroom run`: start an agent program, and whatever it needs to get todos and messages."""
 
 import os
+import select
 import shutil
 import sys
+import termios
 from collections.abc import Sequence
 from enum import Enum, auto
 from pathlib import Path
@@ -25,7 +27,8 @@ No daemon is running. Now and at later launches, `postroom run` can:
   - start one in the background (undo: postroom serve --stop)
   - add Postroom's tools, skill and hooks to your agent program (undo: postroom setup {program} --remove)
   - let the agent use those tools without asking, in that launch only
-Go ahead?"""
+Go ahead? [Y/n]: """
+DAEMON_POLL_S = 0.2
 
 
 class Connection(Enum):
@@ -36,6 +39,15 @@ class Connection(Enum):
     TOOLS = auto()
     PLUGIN = auto()
     """The tools and the hooks."""
+
+
+class Answer(Enum):
+    """How the question for the user's consent has ended."""
+
+    YES = auto()
+    NO = auto()
+    NOT_NEEDED = auto()
+    """A daemon has started while the question was open."""
 
 
 def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
@@ -94,7 +106,7 @@ def run(
 
     needs_daemon = _uses_local_daemon() and not background.is_answering()
     has_consent = _get_consent(command[0], setup_name, yes=yes, must_ask=needs_daemon)
-    if needs_daemon and (report := background.start()):
+    if needs_daemon and has_consent and (report := background.start()):
         _say(report)
     connection = _connect(setup_name, has_consent) if setup_name else Connection.UNKNOWN
 
@@ -137,14 +149,32 @@ def _get_consent(program: str, setup_name: str | None, *, yes: bool, must_ask: b
     if not yes:
         if not must_ask:
             return False
-        question = QUESTION.format(program=setup_name or "PROGRAM")
-        if not (sys.stdin.isatty() and click.confirm(question, default=True, err=True)):
+        answer = _ask(QUESTION.format(program=setup_name or "PROGRAM"))
+        if answer is Answer.NOT_NEEDED:
+            return file.exists()  # the user may have agreed in another terminal
+        if answer is Answer.NO:
             hint = f"postroom run --yes -- {program}  # or start it yourself: postroom serve"
             raise Unavailable(f"the daemon does not answer at {find_daemon().url}", hint=hint)
     file.parent.mkdir(0o700, parents=True, exist_ok=True)
     file.touch(0o600)
     _say("From now on, `run` sets Postroom up and pre-approves its tools. To undo: postroom run --forget")
     return True
+
+
+def _ask(question: str) -> Answer:
+    """Wait for an answer or a daemon. Nobody may be watching, as when a script starts the agent in a tmux pane."""
+    if not sys.stdin.isatty():
+        return Answer.NO
+    click.echo(question, nl=False, err=True)
+    while not select.select([sys.stdin], [], [], DAEMON_POLL_S)[0]:
+        if background.is_answering():
+            termios.tcflush(sys.stdin, termios.TCIFLUSH)  # or the program would read a half-typed answer
+            _say("\nA daemon has started meanwhile, so no answer is needed.")
+            return Answer.NOT_NEEDED
+    line = sys.stdin.readline()
+    if line and line.strip().lower() in ("", "y", "yes"):
+        return Answer.YES
+    return Answer.NO
 
 
 def _connect(name: str, has_consent: bool) -> Connection:
