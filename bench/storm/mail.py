@@ -51,8 +51,12 @@ class Pane:
 
     def start(self) -> None:
         """Open a new pane."""
-        pane = self.terminal.open(self.command)
-        self.pid = self.terminal.tmux("display-message", "-p", "-t", pane, "#{pane_pid}")
+        self.pane = self.terminal.open(self.command)
+        self.pid = self.terminal.tmux("display-message", "-p", "-t", self.pane, "#{pane_pid}")
+
+    def read_screen(self) -> str:
+        """Return what the pane shows, with its scrollback."""
+        return self.terminal.tmux("capture-pane", "-p", "-J", "-S", "-", "-t", self.pane)
 
     def poll(self) -> int | None:
         """Say whether the pane was closed. Its shell may stay a zombie for long."""

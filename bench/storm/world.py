@@ -194,7 +194,10 @@ class World:
         return not has_todos and not has_mail and not find_processes(self.folder)
 
     def save(self) -> Path:
-        """Write all that Postroom knows at the end into a SQLite file."""
+        """Write all that Postroom knows at the end into a SQLite file, and each pane's screen beside it."""
+        for program in self.programs:
+            if isinstance(program, Pane) and program.poll() is None:
+                (self.folder / f"{program.name}.log").write_text(program.read_screen())
         end = self.folder / "end.db"
         command = [sys.executable, "-m", "postroom", "backup", str(end)]
         subprocess.run(command, env=self.daemons[0].environment, check=True, timeout=60, stdout=subprocess.DEVNULL)
