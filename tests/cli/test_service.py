@@ -77,11 +77,15 @@ def test_launchd_gets_a_file_that_it_can_read(tmp_path: Path, monkeypatch: pytes
         assert (tmp_path / "Library/LaunchAgents/postroom.plist").exists() == (command == "install")
 
 
-def test_uninstall_without_a_service_names_the_way_to_stop_the_daemon(tmp_path):
-    variables = dict.fromkeys(("HOME", "XDG_CONFIG_HOME", "POSTROOM_DATA"), str(tmp_path))
+@pytest.mark.parametrize(("exit_code", "answer"), [(0, "Removed"), (1, "postroom serve --stop")])
+def test_uninstall_without_a_file_stops_the_service_or_names_the_way_to_stop_the_daemon(tmp_path, exit_code, answer):
+    for manager in ("systemctl", "launchctl"):
+        (tmp_path / manager).write_text(f"#!/bin/sh\nexit {exit_code}\n")
+        (tmp_path / manager).chmod(0o755)
+    variables = dict.fromkeys(("HOME", "XDG_CONFIG_HOME", "POSTROOM_DATA", "PATH"), str(tmp_path))
     result = invoke("service", "uninstall", variables=variables)
     assert result.returncode == 0, result.stderr
-    assert "postroom serve --stop" in result.stdout
+    assert answer in result.stdout
 
 
 def test_install_carries_variables_over_and_names_the_rest(tmp_path):

@@ -174,11 +174,14 @@ def resume() -> None:
 def uninstall() -> None:
     """Stop the daemon and remove the service."""
     unit = find_unit()
-    if not unit.file.exists():
+    try:
+        _run(unit.stop)  # a service goes on running after its file was deleted
+    except Unavailable:
+        if unit.file.exists():
+            raise
         advice = "To stop a daemon that runs in the background: postroom serve --stop"
         output.answer({"removed": None}, f"No service is installed. {advice}")
         return
-    _run(unit.stop)
     unit.file.unlink(missing_ok=True)
     output.answer({"removed": str(unit.file)}, f"Removed {unit.file}.")
 
