@@ -1,9 +1,7 @@
 """Replaces the tables of 0.1 with today's in one transaction, and keeps the old ones in an archive."""
 
-import fcntl
 import logging
 import os
-import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
@@ -16,6 +14,7 @@ from postroom.compat.data.reader import OLD_TABLES, Reader, is_old
 from postroom.core.db.copy import Side, find_daemon, open_side
 from postroom.core.db.postgres import MIGRATION_TIMEOUT_S
 from postroom.core.db.schema import LOCK
+from postroom.core.file_locks import acquire_lock
 from postroom.errors import Conflict, Unavailable
 
 ARCHIVE_SCHEMA = "select quote_ident(coalesce(nullif(current_schema(), 'public'), 'postroom') || '_0_1')"
@@ -47,13 +46,10 @@ def refuse_running(side: Side) -> None:
 @contextmanager
 def _import_lock(folder: Path) -> Iterator[None]:
     """Let embedded clients that start together wait for the first one. The database's own lock would refuse them."""
-    descriptor, deadline = os.open(folder, os.O_RDONLY), time.monotonic() + MIGRATION_TIMEOUT_S
+    descriptor = os.open(folder, os.O_RDONLY)
     try:
-        while time.monotonic() < deadline:
-            with suppress(BlockingIOError):
-                fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                break
-            time.sleep(0.05)
+        with suppress(TimeoutError):
+            acquire_lock(descriptor, timeout_s=MIGRATION_TIMEOUT_S)
         yield
     finally:
         os.close(descriptor)
