@@ -215,6 +215,17 @@ def test_the_commands_tell_working_idle_and_away_apart():
     assert [row.split()[1] for row in rows] == ["working", "idle", "idle", "away"]
 
 
+def test_an_agent_that_is_away_is_not_said_to_have_no_check():
+    fields = ("status", "todo", "alive", "endpoint_id", "directory", "branch", "seen_at", "check")
+    agent = dict.fromkeys(fields) | {"queues": []}
+    differences = {"checked": {"alive": True, "check": "pytest"}, "unchecked": {"alive": True}, "gone": {}}
+    agents = [agent | {"name": name} | more for name, more in differences.items()]
+    checked, unchecked, gone = click.unstyle(draw_agents(agents, [])).splitlines()[1:]
+    assert checked.endswith("none yet")
+    assert unchecked.endswith("no check")
+    assert "check" not in gone
+
+
 async def test_the_pull_requests_of_release_0_3_are_listed_and_counted(database_url):
     with open_side(database_url) as old:
         old.connection.execute(VERSIONS)
