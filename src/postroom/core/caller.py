@@ -53,7 +53,7 @@ def headers() -> dict[str, str]:
     said["postroom-repository"] = find_repository(directory, or_folder=bool(name or started_by))
     if ids and not name and not started_by and (own := read_process(os.getpid())):
         said["postroom-process"] = own.id  # only the environment names an agent: the daemon checks the ancestry
-    return {key: quote(value, safe="/:,%@ ") for key, value in said.items() if value}
+    return {key: quote(value, safe="/:,@ ") for key, value in said.items() if value}
 
 
 def checkout_header(directory: str) -> dict[str, str]:

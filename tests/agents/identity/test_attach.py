@@ -47,6 +47,19 @@ async def test_a_message_from_the_command_line_is_in_the_pane(terminal: Terminal
         assert "Bye" in run("inbox robin")
 
 
+@on_sqlite
+async def test_a_pane_and_a_folder_are_not_mistaken_for_percent_escapes(post, anna, terminal, tmp_path):
+    folder = tmp_path / "my%20shop"
+    folder.mkdir()
+    terminal.tmux(*["new-session", "-d", "true", ";"] * 9)
+    launch = f"{sys.executable} -m postroom run --name robin -- {terminal.command}"
+    terminal.pane = terminal.open(f"sh -c 'cd {folder} && POSTROOM_DATA={post.settings.data} exec {launch}'")
+    assert terminal.pane == "%10"
+    await anna.request("POST", "/v1/messages", {"recipient": "robin", "body": "Hello"})
+    await until(lambda: terminal.facts("sent"))
+    assert (await post.app.state.agents.get("robin")).directory == str(folder)
+
+
 async def test_a_daemon_that_is_killed_while_it_writes_loses_and_doubles_nothing(
     terminal: Terminal, tmp_path: Path
 ) -> None:
