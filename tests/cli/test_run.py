@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+import select
 import shlex
 import socket
 import subprocess
@@ -56,16 +57,26 @@ def outside(monkeypatch):
 
 
 @pytest.fixture
-def terminal():
-    """A function that types a text on a real terminal, and returns that terminal."""
+def terminal(monkeypatch):
+    """A function that returns a real terminal, on which a person types these lines once the command waits."""
     keyboard, device = os.openpty()
+    answers = []
+
+    def type_and_wait(*arguments):
+        if answers:
+            os.write(keyboard, answers.pop(0))
+        return select.select(*arguments)
+
+    def use(*lines, typed_ahead=b""):
+        answers.extend(lines)
+        if typed_ahead:
+            os.write(keyboard, typed_ahead)
+            select.select([device], [], [], PATIENCE_S)
+        return stdin
+
+    monkeypatch.setattr(run, "select", Mock(select=type_and_wait))
     with open(device) as stdin:
-
-        def type_(text):
-            os.write(keyboard, text.encode())
-            return stdin
-
-        yield type_
+        yield use
     os.close(keyboard)
 
 
@@ -73,7 +84,7 @@ def launch(variables, line="-- claude", typed=""):
     return invoke("run", *line.split(), variables=variables, folder=variables["HOME"], typed=typed)
 
 
-@pytest.mark.parametrize("answer", ["y\n", "\n", " Yes \n"])
+@pytest.mark.parametrize("answer", [b"y\n", b"\n", b" Yes \n"])
 def test_one_answer_starts_connects_and_approves_until_it_is_forgotten(variables, outside, terminal, answer):
     first = launch(variables, "--channel news -- claude", terminal(answer))
     for undo in ("run --forget", "serve --stop", "setup claude --remove"):
@@ -88,7 +99,7 @@ def test_one_answer_starts_connects_and_approves_until_it_is_forgotten(variables
     assert outside.execv.call_args.args[1] == ["claude"]
 
 
-@pytest.mark.parametrize("answer", ["n\n", "what?\n", "\x04", None], ids=["no", "other", "ctrl-d", "pipe"])
+@pytest.mark.parametrize("answer", [b"n\n", b"\x04", None], ids=["no", "ctrl-d", "pipe"])
 def test_nothing_changes_without_a_persons_yes(variables, outside, terminal, tmp_path, answer):
     result = launch(variables, typed=terminal(answer) if answer else "y\n")
     assert result.returncode == 3
@@ -97,14 +108,28 @@ def test_nothing_changes_without_a_persons_yes(variables, outside, terminal, tmp
     assert not outside.mock_calls
 
 
+def test_neither_an_early_enter_nor_nonsense_is_an_answer(variables, outside, terminal):
+    result = launch(variables, typed=terminal(b"\xff?\n", b"no\n", typed_ahead=b"\n"))
+    assert result.stderr.count("Go ahead?") == 2
+    assert result.returncode == 3
+    assert not outside.mock_calls
+
+
+def test_a_closed_input_is_like_an_empty_one(variables):
+    command = ["sh", "-c", '"$0" -m postroom run true <&-', sys.executable]
+    result = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
+    assert result.returncode == 3, result.stderr
+    assert "postroom run --yes -- true" in result.stderr
+
+
 def test_the_question_ends_without_consent_when_a_daemon_starts(variables, outside, terminal, monkeypatch, tmp_path):
-    monkeypatch.setattr(background, "is_answering", Mock(side_effect=[False, True]))
-    result = launch(variables, typed=terminal("y"))
+    monkeypatch.setattr(background, "is_answering", Mock(side_effect=[False, False, True]))
+    result = launch(variables, typed=terminal(b"y"))
     assert "Go ahead? [Y/n]: \nA daemon has started meanwhile" in result.stderr
     assert outside.execv.call_args.args[1] == ["claude"]
     assert not outside.spawn.called
     assert not (tmp_path / "d" / run.CONSENT_FILE).exists()
-    assert terminal("hello\n").readline() == "hello\n"
+    assert terminal(typed_ahead=b"hello\n").readline() == "hello\n"
 
 
 def test_a_yes_in_another_terminal_answers_the_open_question(variables, outside, terminal, monkeypatch, tmp_path):
@@ -116,14 +141,14 @@ def test_a_yes_in_another_terminal_answers_the_open_question(variables, outside,
             yield True
 
     monkeypatch.setattr(background, "is_answering", Mock(side_effect=agree_elsewhere()))
-    assert launch(variables, typed=terminal("")).returncode == 0
+    assert launch(variables, typed=terminal()).returncode == 0
     assert outside.execv.call_args.args[1] == ["claude", ALLOW]
     assert not outside.spawn.called
 
 
 def test_with_a_daemon_it_warns_and_does_not_ask(variables, outside, terminal):
     outside.spawn()
-    result = launch(variables, typed=terminal(""))
+    result = launch(variables, typed=terminal())
     assert "lacks Postroom's tools. To add them: postroom run --yes -- claude" in result.stderr
     assert "start it in tmux" in result.stderr
     assert outside.call.call_args.args[2]["has_tools"] is False

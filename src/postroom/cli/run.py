@@ -27,7 +27,8 @@ No daemon is running. Now and at later launches, `postroom run` can:
   - start one in the background (undo: postroom serve --stop)
   - add Postroom's tools, skill and hooks to your agent program (undo: postroom setup {program} --remove)
   - let the agent use those tools without asking, in that launch only
-Go ahead? [Y/n]: """
+"""
+PROMPT = "Go ahead? [Y/n]: "
 DAEMON_POLL_S = 0.2
 
 
@@ -48,6 +49,9 @@ class Answer(Enum):
     NO = auto()
     NOT_NEEDED = auto()
     """A daemon has started while the question was open."""
+
+
+ANSWERS = {b"": Answer.YES, b"y": Answer.YES, b"yes": Answer.YES, b"n": Answer.NO, b"no": Answer.NO}
 
 
 def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
@@ -154,7 +158,7 @@ def _get_consent(program: str, setup_name: str | None, *, yes: bool, must_ask: b
             return file.exists()  # the user may have agreed in another terminal
         if answer is Answer.NO:
             hint = f"postroom run --yes -- {program}  # or start it yourself: postroom serve"
-            raise Unavailable(f"the daemon does not answer at {find_daemon().url}", hint=hint)
+            raise Unavailable(f"no daemon is running at {find_daemon().url}, and none was started", hint=hint)
     file.parent.mkdir(0o700, parents=True, exist_ok=True)
     file.touch(0o600)
     _say("From now on, `run` sets Postroom up and pre-approves its tools. To undo: postroom run --forget")
@@ -165,16 +169,22 @@ def _ask(question: str) -> Answer:
     """Wait for an answer or a daemon. Nobody may be watching, as when a script starts the agent in a tmux pane."""
     if not sys.stdin.isatty():
         return Answer.NO
-    click.echo(question, nl=False, err=True)
-    while not select.select([sys.stdin], [], [], DAEMON_POLL_S)[0]:
-        if background.is_answering():
-            termios.tcflush(sys.stdin, termios.TCIFLUSH)  # or the program would read a half-typed answer
-            _say("\nA daemon has started meanwhile, so no answer is needed.")
-            return Answer.NOT_NEEDED
-    line = sys.stdin.readline()
-    if line and line.strip().lower() in ("", "y", "yes"):
-        return Answer.YES
-    return Answer.NO
+    termios.tcflush(sys.stdin, termios.TCIFLUSH)  # what was typed before the question is no answer to it
+    click.echo(question + PROMPT, nl=False, err=True)
+    while not background.is_answering():
+        readable, _, _ = select.select([sys.stdin], [], [], DAEMON_POLL_S)
+        if not readable:
+            continue
+        line = sys.stdin.buffer.readline()
+        if not line:  # Ctrl-D
+            _say("")
+            return Answer.NO
+        if answer := ANSWERS.get(line.strip().lower()):
+            return answer
+        click.echo(PROMPT, nl=False, err=True)
+    termios.tcflush(sys.stdin, termios.TCIFLUSH)  # or the program would read a half-typed answer
+    _say("\nA daemon has started meanwhile, so no answer is needed.")
+    return Answer.NOT_NEEDED
 
 
 def _connect(name: str, has_consent: bool) -> Connection:
