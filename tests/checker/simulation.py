@@ -349,9 +349,9 @@ class Simulation:
             if step.merge_habit == "insists":
                 return
             if member.can_commit:
-                for commit in re.findall(r"git merge --no-edit (\w+)", member.refusal):
+                for commit in re.findall(r"git merge --ff --no-edit (\w+)", member.refusal):
                     self.do(member, f"{COMMIT}; {MERGE.format(commit)}")
-            elif command := re.search(r"git diff .* \| git apply", member.refusal):
+            elif command := re.search(r"git diff-tree .*", member.refusal):
                 self.do(member, command[0])
         elif not step.is_stubborn:
             _, mark = self.mark(step)

@@ -5,7 +5,7 @@ import pytest
 from checker.support import feature
 from postroom.checker.folder import AgentFolder
 from postroom.core.check_requests import CheckRequest, Handover
-from postroom.core.work import Work
+from postroom.core.work import Work, command_to_merge
 from runners.repositories import sh
 
 PATCH = "git diff main tax | git apply"
@@ -50,6 +50,18 @@ def test_a_step_may_fix_the_lines_of_its_predecessor(shop, scripts):
         submission = step.submit_after(script)
         assert not submission.lacking
     assert sh(shop, f"git diff --name-only {submission.base.commit} {submission.commit}") == "src/tax.py"
+
+
+@pytest.mark.parametrize("way", ["merge", "patch"])
+def test_the_commands_for_lacking_work_hold_in_a_subfolder_and_with_the_users_git_settings(shop, way):
+    step = Step(shop)
+    for setting in ("merge.ff only", "color.ui always", "diff.noprefix true", "apply.whitespace error"):
+        sh(shop, f"git config {setting}")
+    sh(shop, "git config core.whitespace indent-with-non-tab,tabwidth=2")
+    submission = step.submit_after("mkdir docs; echo Own > docs/own.md; git add .; git commit -qm Own")
+    assert submission.lacking
+    command = command_to_merge([step.handover.work.commit]) if way == "merge" else submission.patch_command
+    assert not step.submit_after(f"cd docs && {command}").lacking
 
 
 @pytest.mark.parametrize("scripts", [[PATCH, "git clean -fdq"], [PICK, "git revert --no-edit HEAD"]])

@@ -28,7 +28,7 @@ FIX = f"printf %s {shlex.quote(CART)} > src/cart.py"
 TAX = feature("tax", commits=False)
 FAILURE = "AssertionError: 2 != 3"
 ENTER_WORKTREE = [("ToolSearch", {"query": "select:EnterWorktree"}), ("EnterWorktree", {"name": "new"})]
-PATCH_COMMAND = re.compile(r"git diff --binary \w+ \w+ \| git apply")
+PATCH_COMMAND = re.compile(r"git diff-tree .*? --whitespace=nowarn")
 THINK_S = 4
 """A real model needs time too. Without hooks, it takes a few seconds until a turn is seen to have begun."""
 

@@ -1,6 +1,7 @@
 """Read an agent's folder. Its repository gains objects and refs under `refs/postroom/`, and nothing else changes."""
 
 import os
+import shlex
 import time
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -237,6 +238,7 @@ class AgentFolder:
         return own_start
 
     def _describe_patch(self, commit: str, lacking: Iterable[Handover]) -> str:
+        """Return a command that works in any subfolder, and whatever the user has set for `git diff` and whitespace."""
         merged = commit
         try:
             for handover in lacking:
@@ -244,7 +246,10 @@ class AgentFolder:
                     merged = merge_commit(self.git, merged, str(handover.work.commit))
         except GitError:
             return ""
-        return f"git diff --binary {commit[:12]} {merged[:12]} | git apply" if merged != commit else ""
+        if merged == commit:
+            return ""
+        apply = shlex.join(["git", "-C", str(self.root), "apply", "--whitespace=nowarn"])
+        return f"git diff-tree --patch --binary {commit[:12]} {merged[:12]} | {apply}"
 
 
 def _ref_of(request: CheckRequest) -> str:

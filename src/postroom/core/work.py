@@ -114,5 +114,5 @@ class Work(Checkout):
 
 
 def command_to_merge(commits: list[str]) -> str:
-    """One merge of several commits would give up at a conflict."""
-    return " && ".join(f"git merge --no-edit {commit[:12]}" for commit in dict.fromkeys(commits))
+    """One merge of several commits would give up at a conflict. `--ff` overrides a user's `merge.ff = only`."""
+    return " && ".join(f"git merge --ff --no-edit {commit[:12]}" for commit in dict.fromkeys(commits))

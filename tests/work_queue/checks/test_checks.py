@@ -179,7 +179,7 @@ async def test_a_step_gets_the_commits_of_its_repository_and_the_plans_start(ann
     await ann.finish(c, repository="docs", warnings=[f"{'test_total, ' * 50}and 3 more are gone"])
 
     claimed = await lead.claim(d, commit=OTHER)
-    assert claimed.merge_command == f"git merge --no-edit {OTHER[:12]}"
+    assert claimed.merge_command == f"git merge --ff --no-edit {OTHER[:12]}"
     assert claimed.after[0].work.warnings == ["test_total is now skipped"]
     await lead.propose(claimed)
     request = await lead.answer("passed")
