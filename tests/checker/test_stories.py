@@ -283,6 +283,11 @@ def test_a_killed_checker_asks_the_person_and_leaves_no_test_running(team, gate)
     wait_until(lambda: has_ended(gate.runs[0]))
 
 
+def test_a_launch_in_a_subfolder_says_where_the_check_runs(team):
+    ann = team.start("ann", "--worktree", folder=team.clone / "src")
+    assert f"ann's work is checked with `{CHECK}` in src/, which" in ann.greeting
+
+
 def test_a_killed_test_run_is_no_pass(team, gate):
     ann, id = begin_check(team, gate, BREAK)
     psutil.Process(gate.runs[0]).kill()

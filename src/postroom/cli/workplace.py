@@ -67,7 +67,10 @@ class Workplace:
         if options is None:
             return
         start_checker(options, self._git, self._settings, agent=agent, variables=self._variables)
-        _say(f"{agent}'s work is checked with `{options.command}`, which runs its code with your rights, unasked.")
+        check = f"`{options.command}`"
+        if Path.cwd() != self._git.folder:
+            check += f" in {Path.cwd().relative_to(self._git.folder)}/"
+        _say(f"{agent}'s work is checked with {check}, which runs its code with your rights, unasked.")
         if warning := warn_of_neighbours(call("GET", "/v1/agents"), name=agent, root=self._git.folder):
             output.warn(f"{warning}. To keep them apart, add --worktree.")
         if options.checks_turns and not sees_turns:
