@@ -148,6 +148,19 @@ async def await_agent(post, name, condition):
             await asyncio.sleep(0.02)
 
 
+async def test_an_agent_without_a_pane_is_away_from_the_end_of_its_program_until_its_name_calls_again(post, anna):
+    async def is_alive():
+        await post.let_pass(0)
+        return {agent["name"]: agent["alive"] for agent in await anna.request("GET", "/v1/agents")}["robin"]
+
+    launch = [sys.executable, "-m", "postroom", "run", "--name", "robin", "true"]
+    environment = os.environ | {"POSTROOM_DATA": str(post.settings.data), "TMUX": ""}
+    await asyncio.to_thread(subprocess.run, launch, env=environment, check=True, timeout=PATIENCE_S)
+    assert not await is_alive()
+    await run_command(post, "inbox", agent="robin")
+    assert await is_alive()
+
+
 async def test_an_agent_is_away_from_the_end_of_its_program_until_the_next_one_starts(post, anna, terminal):
     terminal.pane = terminal.open("bash --norc")
     terminal.tmux("kill-pane", "-t", "%0")

@@ -6,7 +6,10 @@ where name = :name;
 
 -- name: list
 -- Without names that nobody has used yet, and without a person who only looks. Whose place has closed has gone at once.
-select agents.*, coalesce(seen_at > {now} - :alive_ms and (adapter is null or endpoint_id is not null), false),
+-- So has an agent whose program was its only place, which has the address '{}'.
+select agents.*,
+       coalesce(seen_at > {now} - :alive_ms
+                and (endpoint_id is not null or (adapter is null and address is distinct from '{}')), false),
        todos.id, case when todos.id is not null and (status = 'is idle' or {checks.is_awaited}) then {holders.awaits} end,
        (select min(command) from {checks.current} where agent_ids.agent = agents.name),
        (select done.work from todos as done where done.owner = agents.name and done.id = (
@@ -32,14 +35,15 @@ union all
 select cast(:name as text) where :name in ('admin', 'postroom');
 
 -- name: use
--- The name becomes the caller's, unless another token has used it.
+-- The name becomes the caller's, unless another token has used it. A call shows that the agent has outlived its program.
 insert into agents (name, token, program, directory, adapter, address, endpoint_id, attached_at, seen_at)
 values (:name, :token, :program, :directory, :adapter, :address, :endpoint_id,
         case when cast(:endpoint_id as text) is not null then {now} end,
         case when cast(:token as text) is not null then {now} end)
 on conflict (name) do update
 set token = excluded.token, program = coalesce(excluded.program, agents.program),
-    directory = coalesce(excluded.directory, agents.directory), seen_at = coalesce(excluded.seen_at, agents.seen_at)
+    directory = coalesce(excluded.directory, agents.directory), seen_at = coalesce(excluded.seen_at, agents.seen_at),
+    address = case when agents.endpoint_id is null then nullif(agents.address, '{}') else agents.address end
 where agents.token is null or agents.token = excluded.token;
 
 -- name: use_free
