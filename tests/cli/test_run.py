@@ -101,9 +101,9 @@ def test_one_answer_starts_connects_and_approves_until_it_is_forgotten(variables
 
 @pytest.mark.parametrize("answer", [b"n\n", b"\x04", None], ids=["no", "ctrl-d", "pipe"])
 def test_nothing_changes_without_a_persons_yes(variables, outside, terminal, tmp_path, answer):
-    result = launch(variables, typed=terminal(answer) if answer else "y\n")
+    result = launch(variables, "--name ann -- claude -c", typed=terminal(answer) if answer else "y\n")
     assert result.returncode == 3
-    assert "postroom run --yes -- claude" in result.stderr
+    assert "postroom run --yes --name ann -- claude -c" in result.stderr
     assert os.listdir(tmp_path) == ["bin"]
     assert not outside.mock_calls
 
@@ -119,7 +119,7 @@ def test_a_closed_input_is_like_an_empty_one(variables):
     command = ["sh", "-c", '"$0" -m postroom run true <&-', sys.executable]
     result = subprocess.run(command, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
     assert result.returncode == 3, result.stderr
-    assert "postroom run --yes -- true" in result.stderr
+    assert "postroom run --yes true" in result.stderr
 
 
 def test_the_question_ends_without_consent_when_a_daemon_starts(variables, outside, terminal, monkeypatch, tmp_path):

@@ -2,6 +2,7 @@
 
 import os
 import select
+import shlex
 import shutil
 import sys
 import termios
@@ -109,7 +110,7 @@ def run(
     setup_name = next((key for key, known in setup.PROGRAMS.items() if known.command == program), None)
 
     needs_daemon = _uses_local_daemon() and not background.is_answering()
-    has_consent = _get_consent(command[0], setup_name, yes=yes, must_ask=needs_daemon)
+    has_consent = _get_consent(setup_name, yes=yes, must_ask=needs_daemon)
     if needs_daemon and has_consent and (report := background.start()):
         _say(report)
     connection = _connect(setup_name, has_consent) if setup_name else Connection.UNKNOWN
@@ -145,7 +146,7 @@ def _uses_local_daemon() -> bool:
     return find_daemon().url == f"unix:{data_folder() / SOCKET}"
 
 
-def _get_consent(program: str, setup_name: str | None, *, yes: bool, must_ask: bool) -> bool:
+def _get_consent(setup_name: str | None, *, yes: bool, must_ask: bool) -> bool:
     """Return whether the user has agreed, now or earlier; raise Unavailable if the launch cannot go on without that."""
     file = data_folder() / CONSENT_FILE
     if file.exists():
@@ -157,12 +158,17 @@ def _get_consent(program: str, setup_name: str | None, *, yes: bool, must_ask: b
         if answer is Answer.NOT_NEEDED:
             return file.exists()  # the user may have agreed in another terminal
         if answer is Answer.NO:
-            hint = f"postroom run --yes -- {program}  # or start it yourself: postroom serve"
+            hint = f"{_repeat_with_yes()}  # or start it yourself: postroom serve"
             raise Unavailable(f"no daemon is running at {find_daemon().url}, and none was started", hint=hint)
     file.parent.mkdir(0o700, parents=True, exist_ok=True)
     file.touch(0o600)
     _say("From now on, `run` sets Postroom up and pre-approves its tools. To undo: postroom run --forget")
     return True
+
+
+def _repeat_with_yes() -> str:
+    """Return this launch's command with `--yes`. Without its other options, it could start an unchecked agent."""
+    return shlex.join(["postroom", "run", "--yes", *sys.argv[2:]])
 
 
 def _ask(question: str) -> Answer:
@@ -190,7 +196,7 @@ def _ask(question: str) -> Answer:
 def _connect(name: str, has_consent: bool) -> Connection:
     """Connect the program if that is allowed, and warn if it lacks the tools. It starts in any case."""
     program = setup.PROGRAMS[name]
-    remedy = f"postroom run --yes -- {program.command}"
+    remedy = _repeat_with_yes()
     if has_consent:
         remedy = f"postroom setup {name}"
         try:

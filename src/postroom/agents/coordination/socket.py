@@ -97,7 +97,7 @@ def listen(path: Path) -> socket.socket:
         listener.listen(2048)
     except OSError as error:
         listener.close()
-        hint = "choose another folder with --data" if found else "postroom status"
+        hint = "set POSTROOM_DATA to another folder" if found else "postroom status"
         raise Unavailable(f"the socket {path} cannot be used: {error}", hint=hint) from None
     finally:
         probe.close()

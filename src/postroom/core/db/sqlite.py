@@ -51,7 +51,7 @@ class SQLite:
 
     dialect: Dialect = "sqlite"
     hint_if_damaged = "postroom restore BACKUP --replace"
-    hint_if_unusable = "choose another folder with --data"
+    hint_if_unusable = "set POSTROOM_DATA to another folder"
 
     def __init__(self, path: Path) -> None:
         self.marks = MARKS
