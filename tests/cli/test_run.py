@@ -17,7 +17,7 @@ import pytest
 from cli.in_process import environment, invoke
 from engines import on_sqlite
 from patience import PATIENCE_S
-from postroom.cli import background, init, launch_options, run, service, service_environment
+from postroom.cli import background, consent, init, launch_options, run, service, service_environment
 from postroom.core import caller
 from postroom.core.process import read_process
 from postroom.core.settings_loader import load
@@ -74,7 +74,7 @@ def terminal(monkeypatch):
             select.select([device], [], [], PATIENCE_S)
         return stdin
 
-    monkeypatch.setattr(run, "select", Mock(select=type_and_wait))
+    monkeypatch.setattr(consent, "select", Mock(select=type_and_wait))
     with open(device) as stdin:
         yield use
     os.close(keyboard)
@@ -128,7 +128,7 @@ def test_the_question_ends_without_consent_when_a_daemon_starts(variables, outsi
     assert "Go ahead? [Y/n]: \nA daemon has started meanwhile" in result.stderr
     assert outside.execv.call_args.args[1] == ["claude"]
     assert not outside.spawn.called
-    assert not (tmp_path / "d" / run.CONSENT_FILE).exists()
+    assert not (tmp_path / "d" / consent.CONSENT_FILE).exists()
     assert terminal(typed_ahead=b"hello\n").readline() == "hello\n"
 
 
@@ -136,7 +136,7 @@ def test_a_yes_in_another_terminal_answers_the_open_question(variables, outside,
     def agree_elsewhere():
         yield False
         (tmp_path / "d").mkdir()
-        (tmp_path / "d" / run.CONSENT_FILE).touch()
+        (tmp_path / "d" / consent.CONSENT_FILE).touch()
         while True:
             yield True
 

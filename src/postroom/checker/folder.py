@@ -238,7 +238,7 @@ class AgentFolder:
         return own_start
 
     def _describe_patch(self, commit: str, lacking: Iterable[Handover]) -> str:
-        """Return a command that works in any subfolder, and whatever the user has set for `git diff` and whitespace."""
+        """Return a command that adds the lacking work. It works in any subfolder and with any git settings."""
         merged = commit
         try:
             for handover in lacking:

@@ -1,11 +1,7 @@
 """`postroom run`: start an agent program, and whatever it needs to get todos and messages."""
 
 import os
-import select
-import shlex
 import shutil
-import sys
-import termios
 from collections.abc import Sequence
 from enum import Enum, auto
 from pathlib import Path
@@ -13,24 +9,15 @@ from typing import Any
 
 import click
 
-from postroom.cli import background, launch_options, output, setup
+from postroom.cli import background, consent, launch_options, output, setup
 from postroom.cli.command import QUEUE, Duration, WrongUsage
 from postroom.core import caller
 from postroom.core.address import SOCKET, data_folder, find_daemon
 from postroom.core.request import call
 from postroom.core.tool_loading import ToolLoading
-from postroom.errors import Invalid, NotFound, PostroomError, Unavailable
+from postroom.errors import Invalid, NotFound, PostroomError
 
-CONSENT_FILE = "run-consent"
 QUOTE_CHECK = 'put the whole check in quotes: postroom run --check "pytest -q" -- claude'
-QUESTION = """\
-No daemon is running. Now and at later launches, `postroom run` can:
-  - start one in the background (undo: postroom serve --stop)
-  - add Postroom's tools, skill and hooks to your agent program (undo: postroom setup {program} --remove)
-  - let the agent use those tools without asking, in that launch only
-"""
-PROMPT = "Go ahead? [Y/n]: "
-DAEMON_POLL_S = 0.2
 
 
 class Connection(Enum):
@@ -43,21 +30,9 @@ class Connection(Enum):
     """The tools and the hooks."""
 
 
-class Answer(Enum):
-    """How the question for the user's consent has ended."""
-
-    YES = auto()
-    NO = auto()
-    NOT_NEEDED = auto()
-    """A daemon has started while the question was open."""
-
-
-ANSWERS = {b"": Answer.YES, b"y": Answer.YES, b"yes": Answer.YES, b"n": Answer.NO, b"no": Answer.NO}
-
-
 def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
     if is_given and not context.resilient_parsing:
-        (data_folder() / CONSENT_FILE).unlink(missing_ok=True)
+        consent.forget()
         click.echo("`postroom run` no longer starts, connects or pre-approves anything without asking.")
         context.exit()
 
@@ -110,7 +85,7 @@ def run(
     setup_name = next((key for key, known in setup.PROGRAMS.items() if known.command == program), None)
 
     needs_daemon = _uses_local_daemon() and not background.is_answering()
-    has_consent = _get_consent(setup_name, yes=yes, must_ask=needs_daemon)
+    has_consent = consent.obtain(setup_name, yes=yes, must_ask=needs_daemon)
     if needs_daemon and has_consent and (report := background.start()):
         _say(report)
     connection = _connect(setup_name, has_consent) if setup_name else Connection.UNKNOWN
@@ -146,57 +121,10 @@ def _uses_local_daemon() -> bool:
     return find_daemon().url == f"unix:{data_folder() / SOCKET}"
 
 
-def _get_consent(setup_name: str | None, *, yes: bool, must_ask: bool) -> bool:
-    """Return whether the user has agreed, now or earlier; raise Unavailable if the launch cannot go on without that."""
-    file = data_folder() / CONSENT_FILE
-    if file.exists():
-        return True
-    if not yes:
-        if not must_ask:
-            return False
-        answer = _ask(QUESTION.format(program=setup_name or "PROGRAM"))
-        if answer is Answer.NOT_NEEDED:
-            return file.exists()  # the user may have agreed in another terminal
-        if answer is Answer.NO:
-            hint = f"{_repeat_with_yes()}  # or start it yourself: postroom serve"
-            raise Unavailable(f"no daemon is running at {find_daemon().url}, and none was started", hint=hint)
-    file.parent.mkdir(0o700, parents=True, exist_ok=True)
-    file.touch(0o600)
-    _say("From now on, `run` sets Postroom up and pre-approves its tools. To undo: postroom run --forget")
-    return True
-
-
-def _repeat_with_yes() -> str:
-    """Return this launch's command with `--yes`. Without its other options, it could start an unchecked agent."""
-    return shlex.join(["postroom", "run", "--yes", *sys.argv[2:]])
-
-
-def _ask(question: str) -> Answer:
-    """Wait for an answer or a daemon. Nobody may be watching, as when a script starts the agent in a tmux pane."""
-    if not sys.stdin.isatty():
-        return Answer.NO
-    termios.tcflush(sys.stdin, termios.TCIFLUSH)  # what was typed before the question is no answer to it
-    click.echo(question + PROMPT, nl=False, err=True)
-    while not background.is_answering():
-        readable, _, _ = select.select([sys.stdin], [], [], DAEMON_POLL_S)
-        if not readable:
-            continue
-        line = sys.stdin.buffer.readline()
-        if not line:  # Ctrl-D
-            _say("")
-            return Answer.NO
-        if answer := ANSWERS.get(line.strip().lower()):
-            return answer
-        click.echo(PROMPT, nl=False, err=True)
-    termios.tcflush(sys.stdin, termios.TCIFLUSH)  # or the program would read a half-typed answer
-    _say("\nA daemon has started meanwhile, so no answer is needed.")
-    return Answer.NOT_NEEDED
-
-
 def _connect(name: str, has_consent: bool) -> Connection:
     """Connect the program if that is allowed, and warn if it lacks the tools. It starts in any case."""
     program = setup.PROGRAMS[name]
-    remedy = _repeat_with_yes()
+    remedy = consent.repeat_with_yes()
     if has_consent:
         remedy = f"postroom setup {name}"
         try:
