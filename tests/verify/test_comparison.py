@@ -62,7 +62,7 @@ def brief(findings):
         ("a :b! :b", "a :b :b!", "check_fails b"),
         ("zero old:b!", "zero! old:b", "check_fails zero, new_failures zero, mended_tests b"),
         ("a b!", "a b! c!", "check_fails b c, new_failures c, old_failures b"),
-        ("a c b!", "a c- b!", "check_fails b, old_failures b, skipped_tests c"),
+        ("a c b!", "a c- b!", "check_excused, old_failures b, skipped_tests c"),
         ("b!", "b!", "check_fails b, old_failures b"),  # nothing passes
         ("a b?", "a b?", "check_fails b, old_failures b"),
         ("a b! x.py#", "a b! x.py#", "check_fails b x.py, old_failures b x.py"),

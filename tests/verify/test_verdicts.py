@@ -73,9 +73,9 @@ def test_a_failure_of_the_base_is_repeated(shop, tmp_path):
     ("command", "reason"),
     [("true {report}", "it is missing"), ("echo '<testsuite><testcase name=\"a\"/>' > {report}", "it is cut off")],
 )
-def test_without_its_report_the_exit_code_decides(shop, command, reason):
+def test_without_its_report_there_is_no_verdict(shop, command, reason):
     report = check_change(shop, FIX, checks=checks_with(command))
-    assert report.has_passed
+    assert report.outcome == "no_verdict"
     assert lines(report)[1] == "✅ `tests` passes"
     assert lines(report)[0].endswith(f"`{reason}`")
 

@@ -19,6 +19,7 @@ from postroom.standalone.transcript import Transcript
 from postroom.verify.environment.copied_workspace import CopiedWorkspace
 from postroom.verify.environment.installed import list_ignored, list_installed
 from postroom.verify.execution.verifier import Verifier
+from postroom.verify.history import History
 from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.results import Results, digest
 
@@ -74,6 +75,7 @@ class LocalCopy:
             source=self.source,
             shell=shell,
             results=Results(self._folder, is_shared=False),
+            history=History(Path(sandbox.data), origin, recipe),
         )
 
     def close(self) -> list[str]:

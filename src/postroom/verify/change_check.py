@@ -17,7 +17,7 @@ from postroom.verify.execution.executor import Instruments
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
 from postroom.verify.plan.decide import next_run
-from postroom.verify.plan.perform import perform, read_changed_sources, read_facts
+from postroom.verify.plan.perform import perform, read_changed_sources, read_facts, remember
 from postroom.verify.reporting.assessment import Assessment
 
 
@@ -35,7 +35,7 @@ class CheckedChange:
     _seen: Observations | None = field(default=None, init=False)
 
     def judge(self) -> Assessment:
-        """Return an assessment that has the verdict."""
+        """Return an assessment that has the outcome. With a `doubt`, only `examine` finds out that a pass is blind."""
         return self._follow_plan(wants_evidence=False)
 
     def examine(self) -> Assessment:
@@ -48,7 +48,8 @@ class CheckedChange:
             self._seen = Observations(replace(facts, doubt=self.doubt))
         while run := next_run(self._seen, wants_evidence=wants_evidence):
             self._seen = self._seen.after(perform(run, self.verifier, self._seen.facts))
-        return Assessment(self._seen, self.verifier.sanitize)
+        remember(self._seen, self.verifier)
+        return Assessment(self._seen, self.verifier.sanitize, is_examined=wants_evidence)
 
 
 def check_change(verifier: Verifier, change: ChangeToCheck, *, compare: bool = True) -> CheckedChange:

@@ -101,6 +101,11 @@ class CheckResult:
         return not self.has_passed and any(case.outcome == "failed" for case in cases)
 
     @property
+    def hides_failure(self) -> bool:
+        """Whether tests have failed, although the command has exited with 0."""
+        return not (self.has_passed or self.command.code or self.command.was_cut_off) and self.step == "check"
+
+    @property
     def is_unmet(self) -> bool:
         """Whether a tool or service has failed, for which the machine may be to blame."""
         return self.step in ("tool", "service")

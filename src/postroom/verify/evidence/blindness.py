@@ -4,35 +4,16 @@ from collections.abc import Iterable, Iterator
 
 from postroom.git.limits import some_of
 from postroom.verify import mutation
-from postroom.verify.evidence.accounts import account_old_tests
 from postroom.verify.evidence.check_findings import CheckFindings
-from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.evidence.old_copies import OldCopies, is_worse
-from postroom.verify.execution.flaky import count_failures
 from postroom.verify.recipes.recipe import is_checked, is_test
 from postroom.verify.runs import Run, Tree
-from postroom.verify.watching.records import LATER_RUN
 
 
 def list_changed_sources(facts: Facts) -> list[str]:
     return _only_sources(facts.changes.code, facts) if facts.has_fix else []
-
-
-def list_ignored_failures(comparison: Comparison) -> list[str]:
-    """Return the tests that fail only on the change, although their check exits with 0."""
-    result = comparison.head.result
-    if not (result.has_passed and result.report and comparison.head.tally):
-        return []
-    old = account_old_tests(comparison)
-    names = []
-    for test in sorted(comparison.head.tally.failing):
-        cases = [case for case in result.report.cases if (case.file, case.function) == test]
-        retries = {case.outcome for case in cases if LATER_RUN in case.parameters}  # as in `pytest || pytest --lf`
-        if old.get(test, "newly_fails") == "newly_fails" and retries != {"passed"}:
-            names.append(test.function)
-    return names
 
 
 def list_runs(seen: Observations) -> Iterator[Run]:
@@ -59,8 +40,6 @@ def find(seen: Observations) -> str:
         result = seen.latest.get((Tree.BROKEN, name))
         if result and is_worse(result, seen.head.results[name]):
             return ""
-    if any(result.has_passed and count_failures(result) for result in seen.head.results.values()):
-        return "the check exits with 0 although tests fail"
     has_nothing_to_miss = any(tally.tests for tally in facts.tallies.values()) and not list_changed_sources(facts)
     if has_nothing_to_miss or seen.run_files or _needs_change(seen):
         return ""

@@ -9,7 +9,6 @@ from postroom.verify.evidence.comparison import Comparison, TreeResult, end_of
 from postroom.verify.evidence.linter_findings import LinterComparison
 from postroom.verify.evidence.model import Finding, Kind
 from postroom.verify.evidence.tally import Tally, Test
-from postroom.verify.testing.reports import has_conventional
 
 
 class CheckFindings:
@@ -35,16 +34,16 @@ class CheckFindings:
         elif result.earlier_failure is not None:
             findings.append(self._finding("flaky", output=end_of(result.earlier_failure)))
         if result.report_problem:
-            is_minor = not result.has_passed or has_conventional(result.script)  # Maven may have no tests to run
+            is_minor = self._head.gap != "report_unread"
             findings.append(self._finding("report_unread", reason=result.report_problem, is_minor=is_minor))
         if result.has_passed and result.report and (result.report.is_partial or result.report.unloaded):
             tests = [*result.unfinished, *(case.file or case.function for case in result.report.unloaded)]
             findings.append(self._finding("ended_early", tests=tests, output=end_of(result.command.tail)))
         if self._comparison.has_only_old_failures and not (result.has_passed or result.is_runner_alone):
             findings.append(self._finding("rest_unobserved"))
-        if on_head and result.has_passed:
-            if not (on_head.passed or on_head.failing):
-                findings.append(self._finding("no_test_ran"))
+        if self._head.gap == "no_test_ran":
+            findings.append(self._finding("no_test_ran"))
+        if on_head and (result.has_passed or result.hides_failure) and not self._comparison.is_excused:
             findings += self._about("ignored_failures", on_head.failing, on_head, output=self._head.output)
         if on_head and self._comparison.base_tally:
             findings += self._about_old_tests(self._comparison.base_tally, on_head)
@@ -104,6 +103,8 @@ class CheckFindings:
         if linter := self._comparison.linter:
             return self._verdict_on_linter(linter)
         counts = {"number": on_head.passed, "skipped": on_head.skipped} if on_head else {}
+        if self._head.gap:
+            return self._finding("check_passes", is_minor=True)
         if result.has_passed:
             return self._finding("check_passes", (), **counts)
         if on_head and self._comparison.is_excused:
@@ -131,7 +132,7 @@ class CheckFindings:
         if base.obstacle:
             return [self._finding("base_unobserved", reason=base.obstacle, output=base.output)]
         if base.result.has_passed:
-            return [self._finding("base_passes")]
+            return [] if base.gap else [self._finding("base_passes")]
         if self._head.result.command.is_over_limit:  # the base's failure does not explain that
             return []
         linter = self._comparison.linter
@@ -150,7 +151,8 @@ class CheckFindings:
         account = account_old_tests(comparison)
         findings = []
         old_failures = _having(account, "still_fails")
-        if comparison.is_inconclusive and on_head.causes <= on_base.causes:  # new tests fail for the old reason
+        has_old_causes = comparison.is_inconclusive and on_head.causes <= on_base.causes
+        if has_old_causes or comparison.fail_like_old_tests:
             old_failures |= on_head.unloaded_files & on_base.unloaded_files
         elif on_base.failing or on_base.unloaded:  # otherwise the verdict says it all
             new = _having(account, "newly_fails")

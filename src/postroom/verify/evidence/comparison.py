@@ -3,17 +3,23 @@
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
+from typing import Literal
 
 from postroom.verify.causes import end_with_cause
 from postroom.verify.evidence.declarations import Body, Declarations
+from postroom.verify.evidence.failures import is_missing_api
 from postroom.verify.evidence.linter_findings import LinterComparison, compare_linter
 from postroom.verify.evidence.tally import Tally, Test
+from postroom.verify.history import Passes
 from postroom.verify.model import CheckResult
+from postroom.verify.testing.reports import has_conventional
+from postroom.verify.testing.signatures import is_assertion
 
 SHOWN_LINES = 30
 FEW_FAILURES = 3
 FEW_FAILURES_SHARE = 0.1
 """More old failures than both of these suggest a broken environment."""
+Gap = Literal["report_unread", "ended_early", "no_test_ran"]
 
 
 @dataclass(frozen=True)
@@ -30,6 +36,30 @@ class TreeResult:
         if self.result.step == "setup":
             return f"setup failed ({command.failure})"
         return str(command.failure) if command.was_cut_off or self.result.is_unmet else ""
+
+    @property
+    def gap(self) -> Gap | None:
+        """Why the exit code 0 does not show that the tests pass."""
+        result = self.result
+        if not result.has_passed:
+            return None
+        if result.report_problem and not has_conventional(result.script):  # Maven may have no tests to run
+            return "report_unread"
+        if self.tally and not self.tally.is_whole:
+            return "ended_early"
+        if self.tally and not (self.tally.passed or self.tally.failing):
+            return "no_test_ran"
+        return None
+
+    @property
+    def gives_verdict(self) -> bool:
+        """Whether the check works on this tree: it passes, or it runs all its tests and only a few of them fail."""
+        if self.result.has_passed:
+            return not self.gap
+        tally = self.tally
+        if not (tally and tally.is_whole and tally.passed):
+            return False
+        return self.result.is_runner_alone and _fails_in_few(tally)
 
     @property
     def output(self) -> str:
@@ -66,6 +96,8 @@ class Comparison:
     new_declarations: Declarations = field(default_factory=lambda: Declarations({}))
     excuses_many: bool = True
     """Whether old failures are excused even if they are much of the suite."""
+    passed_before: Passes = field(default_factory=Passes)
+    """What earlier checks on this machine have seen on the base."""
 
     @property
     def base_tally(self) -> Tally | None:
@@ -107,6 +139,8 @@ class Comparison:
     @property
     def is_excused(self) -> bool:
         """Whether only what fails on the base fails here, and nothing else can hide behind the exit code."""
+        if self.has_machine_changed:
+            return False
         if self.linter:
             return not (self.linter.new or self.linter.unclear_files or self.may_hide_tests)
         on_base = self.base_tally
@@ -123,8 +157,67 @@ class Comparison:
             return False
         if has_many_failures(on_head) and not self.excuses_many:
             return False
-        no_longer_passing = on_base.count("passed", "function") - on_head.count("passed", "function")
-        return on_head.failing == self.old_failures and not no_longer_passing
+        return on_head.failing == self.old_failures
+
+    @property
+    def has_machine_changed(self) -> bool:
+        """Whether something fails on both sides that was seen to pass on the base. That is never an old failure."""
+        if not self.base or self.base.result.has_passed or self.head.result.has_passed:
+            return False
+        if self.base_tally and self.head.tally and self.base_tally.failing & self.head.tally.failing:
+            return not (self.base_tally.failing & self.head.tally.failing).isdisjoint(self.passed_before.tests)
+        return self.passed_before.has_passed
+
+    @property
+    def fail_like_old_tests(self) -> set[Test]:
+        """The new tests that fail, if each does so with the cause of an old test that fails on both sides.
+
+        Unrelated tests often share a failed assertion, or lack the same module, so that alone shows nothing.
+        """
+        on_base = self.base_tally
+        on_head = self.head.tally
+        if not (on_base and on_head) or on_head.unloaded:
+            return set()
+        on_both = on_head.failing & on_base.failing
+        others = on_head.failing - on_both
+        if not others.isdisjoint(on_base.tests):
+            return set()
+        old_causes = on_head.causes_of(on_both) & on_base.causes_of(on_both)
+        new_causes = on_head.causes_of(others)
+        is_telling = all(cause and not (is_assertion(cause) or is_missing_api(cause)) for cause in new_causes)
+        return others if on_head.causes <= old_causes and (is_telling or self.has_machine_changed) else set()
+
+    @property
+    def has_own_failure(self) -> bool:
+        """Whether a check that fails does so for a reason that the base's result does not explain."""
+        base = self.base
+        command = self.head.result.command
+        if not base or base.result.has_passed:
+            return True
+        has_ended_on_base = not (base.obstacle or base.result.command.was_killed)
+        if has_ended_on_base and (command.was_cut_off or command.was_killed):
+            return True
+        if self.linter:
+            return bool(self.linter.new or self.linter.unclear_files)
+        if self.is_inconclusive or self.fail_like_old_tests:
+            return False
+        if base.obstacle or self._has_new_failing_test:
+            return True
+        has_only_failed_tests = self.has_only_old_failures and self.head.result.is_runner_alone
+        return base.gives_verdict and not has_only_failed_tests
+
+    @property
+    def _has_new_failing_test(self) -> bool:
+        """A test that the base has not reached, as after an early failure, counts only if its file has changed."""
+        on_base = self.base_tally
+        on_head = self.head.tally
+        if not on_head:
+            return False
+        failing = (on_head.failing - self.old_failures) | on_head.unloaded_files
+        if not on_base:
+            return any(test.file in self.changed for test in failing)
+        failing -= on_base.unloaded_files
+        return any(on_base.is_whole or test.file in self.changed or test.file in on_base.files for test in failing)
 
     @property
     def is_inconclusive(self) -> bool:
@@ -142,8 +235,8 @@ class Comparison:
             return False
         if self.lost or on_base.passing & on_head.failing or on_base.files & {case.file for case in on_head.unloaded}:
             return False
-        is_broken = on_base.unloaded or not on_base.passed or has_many_failures(on_base)
-        return bool(is_broken) or (self.has_only_old_failures and result.is_runner_alone)
+        is_base_broken = on_base.unloaded or not on_base.passed or has_many_failures(on_base)
+        return bool(is_base_broken) or (self.has_only_old_failures and result.is_runner_alone)
 
     @cached_property
     def renamed(self) -> dict[Test, Test]:
@@ -226,6 +319,11 @@ class Comparison:
 
 def has_many_failures(tally: Tally) -> bool:
     return len(tally.failing) > max(FEW_FAILURES, FEW_FAILURES_SHARE * len(tally.tests))
+
+
+def _fails_in_few(tally: Tally) -> bool:
+    """Return whether a few tests fail, and none of them in a fixture."""
+    return not (has_many_failures(tally) or any(counts.error for counts in tally.tests.values()))
 
 
 def end_of(output: str) -> str:

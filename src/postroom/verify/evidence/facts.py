@@ -1,6 +1,6 @@
 """All that is known about a change once its own checks have run. The plan and the report start from this. No I/O."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import PurePosixPath
@@ -16,6 +16,7 @@ from postroom.verify.evidence.files import is_mixin
 from postroom.verify.evidence.imports import Imports
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.evidence.tally import Tally
+from postroom.verify.history import Passes
 from postroom.verify.model import Verification
 from postroom.verify.recipes.recipe import Recipe, covers, scripts_of
 from postroom.verify.testing.model import SuiteReport
@@ -56,6 +57,8 @@ class Facts:
     """The diff with its renamed files, if a linter's findings have to be compared."""
     stored_on_base: Collection[str] = ()
     """The checks whose result on the base is known."""
+    passed_on_base: Mapping[str, Passes] = field(default_factory=dict)
+    """By check, what earlier checks on this machine have seen there."""
     notes: Sequence[Finding] = ()
     """What no run changes, such as that CI has further checks."""
     _counted: list[tuple[SuiteReport, Tally]] = field(default_factory=list, init=False)

@@ -202,6 +202,8 @@ class Finding:
     def _words(self) -> tuple[Level, str]:
         if self.closed_registries:
             return "warning", NOT_CHECKED
+        if self.kind == "check_passes" and self.is_minor:
+            return "note", "{check} exits with 0"
         if self.kind == "check_fails" and self.reason:
             return "failure", "{check} did not start: {reason}"
         if self.kind == "check_fails" and self.names:

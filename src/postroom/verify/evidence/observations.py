@@ -11,6 +11,7 @@ from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.samples import Sampler
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.execution import flaky
+from postroom.verify.history import Passes
 from postroom.verify.model import CheckResult, Measurement, Verification
 from postroom.verify.recipes.recipe import covers
 from postroom.verify.runs import FinishedRun, Tree
@@ -127,6 +128,7 @@ class Observations:
             old_declarations=facts.old_declarations,
             new_declarations=facts.new_declarations,
             excuses_many=not facts.recipe.ci,
+            passed_before=facts.passed_on_base.get(name, Passes()),
         )
 
     def _count(self, result: CheckResult | None, *, has_old_tests: bool = False) -> TreeResult | None:

@@ -91,12 +91,16 @@ class Tally:
         self.failing = {test for test, counts in self.tests.items() if counts.bad}
         self.flaky = {test for test, counts in self.tests.items() if counts.is_flaky and not counts.bad}
         self.passing = {test for test, counts in self.tests.items() if counts.passed and not counts.bad}
-        self.causes = {cause.partition("\n")[0] for test in self.failing for cause in self[test].signatures}
+        self.causes = self.causes_of(self.failing)
         """The first lines of its failures."""
         self.causes.update(signature(case.message.replace(case.file, "")).partition("\n")[0] for case in self.unloaded)
 
     def __getitem__(self, test: Test) -> Counts:
         return self.tests.get(test) or Counts()
+
+    def causes_of(self, tests: Collection[Test]) -> set[str]:
+        """Return the first lines of these tests' failures."""
+        return {cause.partition("\n")[0] for test in tests for cause in self[test].signatures}
 
     def count(self, outcome: str, by: str) -> Counter[str]:
         """Sum up an outcome by `file` or by `function`."""

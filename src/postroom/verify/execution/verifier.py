@@ -13,6 +13,7 @@ from postroom.verify.environment.conditions import conditions_of, versions_of
 from postroom.verify.execution import flaky
 from postroom.verify.execution.executor import RecipeExecutor, Selection
 from postroom.verify.execution.repeats import Repeat, choose_repeat
+from postroom.verify.history import History
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipes.recipe import Recipe, essence_of, needs_of
 from postroom.verify.results import Results, digest
@@ -25,6 +26,8 @@ class Verifier(RecipeExecutor):
     """Runs a recipe on commits in one workspace, and stores the results."""
 
     results: Results
+    history: History | None = None
+    """Only where the checks use the machine as it is, and store no results."""
 
     def past_failed_tests(self, results: Mapping[str, CheckResult]) -> "Verifier":
         """Return a verifier in which failed tests do not stop the checks that have some in these results.

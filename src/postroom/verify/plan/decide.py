@@ -46,12 +46,18 @@ def _list_runs(seen: Observations, *, wants_evidence: bool) -> Iterator[Run]:
 
 
 def _explain_failures(seen: Observations) -> Iterator[Run]:
-    """Run the failing checks on the base, and whole: a test that fails only for lack of the others excuses nothing."""
+    """Run the checks that do not pass on the base.
+
+    They run whole, since a test that fails only for lack of the others excuses nothing.
+    """
     head = seen.facts.head
-    yield _on_whole_base(seen, head.failures)
+    with_gaps = [name for name, comparison in seen.comparisons.items() if comparison.head.gap]
+    yield _on_whole_base(seen, [*head.failures, *with_gaps])
     if head.is_clean:  # there the commands have gone on after failed tests
         return
     for name, result in head.failures.items():
+        if result.hides_failure:  # nothing has stopped its command
+            continue
         if result.is_watched and result.has_failed_tests and seen.comparisons[name].has_only_old_failures:
             yield Run(Tree.PAST_OLD_FAILURES, {name: ()})
 

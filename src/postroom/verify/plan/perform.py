@@ -11,14 +11,18 @@ from postroom.verify.coverage.lines import list_instruments, list_measurable
 from postroom.verify.coverage.measuring import measure_check
 from postroom.verify.coverage.sources import Source, read_sources
 from postroom.verify.evidence.changes import Changes
+from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.diff_findings import DiffReading
 from postroom.verify.evidence.facts import ChangeToCheck, Facts
 from postroom.verify.evidence.model import Finding
+from postroom.verify.evidence.observations import Observations
 from postroom.verify.evidence.roles import is_plainly_test
 from postroom.verify.evidence.submodule_findings import about_submodules
 from postroom.verify.execution.executor import FULL_DISK
 from postroom.verify.execution.hangs import hang_limit_s
+from postroom.verify.execution.hidden_failures import reveal
 from postroom.verify.execution.verifier import Verifier
+from postroom.verify.history import Passes
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.mutation import failing_line, harmless_line
 from postroom.verify.runs import FinishedRun, Run, Tree
@@ -32,7 +36,7 @@ def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *,
     return Facts(
         change=change,
         recipe=verifier.recipe,
-        head=head,
+        head=replace(head, results=reveal(head.results)),
         compare=compare,
         changes=changes,
         diff=DiffReading(changes, verifier.recipe),
@@ -40,6 +44,7 @@ def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *,
         sources=read_changed_sources(verifier, change, changes),
         renames=read_diff(verifier.git, base, change.commit) if has_red_linter else [],
         stored_on_base=list(verifier.stored(base).results) if compare else [],
+        passed_on_base=_recall(verifier, base) if compare else {},
         notes=[*_about_recipe(verifier, head), *about_submodules(changes)]
         if compare
         else _about_recipe(verifier, head),
@@ -57,11 +62,38 @@ def read_changed_sources(verifier: Verifier, change: ChangeToCheck, changes: Cha
 def perform(run: Run, verifier: Verifier, facts: Facts) -> FinishedRun:
     """Evidence never blocks, so a tree that cannot be checked out is only noted."""
     try:
-        return FinishedRun(run, _run(run, replace(verifier, samples=run.samples), facts))
+        return FinishedRun(run, reveal(_run(run, replace(verifier, samples=run.samples), facts)))
     except OSError as error:
         if any(message in str(error) for message in FULL_DISK):
             raise
         return FinishedRun(run, {}, verifier.sanitize(str(error))[:200])
+
+
+def remember(seen: Observations, verifier: Verifier) -> None:
+    """Add to the history what has passed on the change and on its base."""
+    if not verifier.history:
+        return
+    change = seen.facts.change
+    for name, comparison in seen.comparisons.items():
+        verifier.history.add(name, verifier.git.tree_of(change.commit), _passes_of(comparison.head))
+        if not comparison.base:
+            continue
+        passes = _passes_of(comparison.base)
+        if comparison.not_on_base is not None:  # only a sample has run
+            passes = Passes(passes.has_verdict, tests=set(passes.tests).difference(comparison.not_on_base))
+        verifier.history.add(name, verifier.git.tree_of(change.base.commit), passes)
+
+
+def _passes_of(tree: TreeResult) -> Passes:
+    has_passed = tree.result.has_passed and not tree.gap
+    return Passes(tree.gives_verdict, has_passed, tree.tally.passing if tree.tally else ())
+
+
+def _recall(verifier: Verifier, commit: str) -> dict[str, Passes]:
+    if not verifier.history:
+        return {}
+    tree = verifier.git.tree_of(commit)
+    return {check.name: verifier.history.read(check.name, tree) for check in verifier.recipe.checks}
 
 
 def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult]:
@@ -71,7 +103,7 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
     if run.tree is Tree.CONTROL:
         return verifier.verify_twice(commit, name=run.tree, only=run.only).results
 
-    if run.tree is Tree.BROKEN:  # the exit code is what this is about
+    if run.tree is Tree.BROKEN:
         return verifier.verify(commit, name=run.tree, only=run.only).results
 
     results = facts.head.results

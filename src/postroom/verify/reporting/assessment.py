@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
+from postroom.git.limits import some_of
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence import blindness
@@ -12,10 +13,12 @@ from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.diff_findings import about_diff
 from postroom.verify.evidence.files import FileEntry, account_test_files
+from postroom.verify.evidence.judgement import Judgement, judge
 from postroom.verify.evidence.leftovers import about_leftovers
 from postroom.verify.evidence.line_findings import about_lines
 from postroom.verify.evidence.model import Finding, is_unchecked
 from postroom.verify.evidence.observations import Observations
+from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.recipe import covers, is_checked
 from postroom.verify.reporting.report import ChangeReport, RunEntry, TestEntry
 from postroom.verify.runs import REASONS, FinishedRun, Run, Tree
@@ -38,8 +41,9 @@ _EXPLAINED_KINDS = (
 class Assessment:
     """The verdict on one commit. `evidence` and `report` need the observations of the whole plan."""
 
-    def __init__(self, seen: Observations, sanitize: Callable[[str], str] = str) -> None:
+    def __init__(self, seen: Observations, sanitize: Callable[[str], str] = str, *, is_examined: bool = True) -> None:
         self._seen = seen
+        self._is_examined = is_examined
         self._sanitize_text = sanitize
         self._facts = seen.facts
         self._recipe = seen.facts.recipe
@@ -50,18 +54,34 @@ class Assessment:
         self._is_compared = seen.facts.compare and bool(self._changes.all)
 
     @property
+    def outcome(self) -> Outcome:
+        return self._judgement.outcome
+
+    @property
+    def cause(self) -> Cause | None:
+        """The kind of the obstacle, if there is no verdict."""
+        return self._judgement.cause
+
+    @property
     def has_passed(self) -> bool:
-        """Whether each check passes, apart from tests that fail on the base too."""
-        return not self._failed
+        """Deprecated: use `outcome`."""
+        return all(comparison.head.result.hides_failure for comparison in self._failed)
 
     @property
     def obstacle(self) -> str:
-        """Why the failures say nothing about the change, as when the machine lacks the test runner, or else ""."""
-        if not (self._failed and all(comparison.is_inconclusive for comparison in self._failed)):
+        """Why there is no verdict, as when the machine lacks the test runner. Empty with any other outcome."""
+        if self.outcome is not Outcome.NO_VERDICT:
             return ""
+        comparison = self._seen.comparisons.get(self._judgement.check)
+        if not comparison:
+            return self.blindness
+        if self.cause is Cause.SHARED_STATE:
+            return self._describe_shared_state(comparison)
         base = self._facts.change.base.name
-        for finding in self._sanitize(self._check_findings):
-            if finding.kind == "check_killed":
+        for finding in self._sanitize(CheckFindings(comparison).verdict()):
+            if finding.kind == "report_unread" == comparison.head.gap:
+                return f"{finding.check or 'the check'} exits with 0, but has no whole test report: {finding.reason}"
+            if finding.kind in ("check_killed", comparison.head.gap):
                 return finding.describe()
             if finding.kind == "check_fails" and finding.reason:
                 return f"also on {base}, {finding.reason}"
@@ -76,16 +96,8 @@ class Assessment:
 
     @property
     def is_worse_than_base(self) -> bool:
-        """Whether a failure is the change's own. A check that no longer ends is, even if it fails on the base."""
-        for comparison in self._failed:
-            command = comparison.head.result.command
-            base = comparison.base
-            has_ended_on_base = base and not (base.obstacle or base.result.command.was_killed)
-            if has_ended_on_base and (command.was_cut_off or command.was_killed):
-                return True
-        if self.has_passed or self.obstacle:
-            return False
-        return self.has_new_failures or self.base_failure is None
+        """Deprecated: use `outcome`."""
+        return self.outcome is Outcome.FAILED
 
     @property
     def base_failure(self) -> str | None:
@@ -115,16 +127,17 @@ class Assessment:
     @property
     def blindness(self) -> str:
         """Why the pass of a recipe that is in doubt means nothing, as a clause, or else ""."""
-        return blindness.find(self._seen)
+        return blindness.find(self._seen) if self._is_examined else ""
 
     @property
     def ignored_failures(self) -> list[str]:
         """The tests that fail only on the change, although their check exits with 0."""
-        return [test for comparison in self._comparisons for test in blindness.list_ignored_failures(comparison)]
+        findings = [finding for finding in self._check_findings if finding.kind == "ignored_failures"]
+        return [test for finding in findings for test in finding.tests if self._failed]
 
     def verdict(self) -> list[Finding]:
         """Return the findings that decide whether the commit passes. For a failure, these are all that there are."""
-        if self.has_passed:
+        if not self._failed:
             return self._sanitize(self._check_findings)
         findings = [*self._check_findings, *about_leftovers(self._seen, self._check_findings), *self._diff_findings]
         if self._is_compared and not is_unchecked(findings):
@@ -133,7 +146,7 @@ class Assessment:
 
     def evidence(self, caveats: Sequence[Finding] = ()) -> list[Finding]:
         """Return all findings, with the caller's `caveats` about a pass."""
-        if not self.has_passed:
+        if self._failed:
             return self.verdict()
         return self._sanitize([*self._observed_findings, *caveats, *self._diff_findings])
 
@@ -142,20 +155,47 @@ class Assessment:
         return ChangeReport(
             commit=self._facts.change.merge_of or self._changes.head,
             base=self._facts.change.base,
-            has_passed=self.has_passed,
+            has_passed=self.outcome.is_accepted,
             findings=self.evidence(),
             lines=self._lines,
             tests=[entry for comparison in self._comparisons for entry in self._list_tests(comparison)],
             test_files=self._test_files,
             explanation=self.explain_failures(),
+            outcome=self.outcome,
             obstacle=self.obstacle,
+            cause=self.cause,
             runs=self._list_runs(),
         )
 
     def explain_failures(self) -> str:
-        """Tell the author of the change why its checks fail."""
-        explanations = dict.fromkeys(self._explain(comparison) for comparison in self._failed)
-        return "\n\n".join(explanations)
+        """Tell the author of the change why its checks fail, or give no verdict."""
+        explanations = [self._explain(comparison) for comparison in self._failed]
+        if self.outcome is Outcome.NO_VERDICT and (self.cause is Cause.SHARED_STATE or not self._failed):
+            explanations.insert(0, f"There is no verdict: {self.obstacle}.")
+        deciding = self._seen.comparisons.get(self._judgement.check)
+        if deciding and deciding.head.gap:
+            explanations.append(deciding.head.output)
+        return "\n\n".join(dict.fromkeys(filter(None, explanations)))
+
+    @cached_property
+    def _judgement(self) -> Judgement:
+        judgement = judge(self._comparisons)
+        is_required_to_see = self._facts.doubt != "written"  # the user may have chosen to run only linters
+        if judgement.outcome.is_accepted and is_required_to_see and self.blindness:
+            return Judgement(Outcome.NO_VERDICT, Cause.OTHER)
+        return judgement
+
+    def _describe_shared_state(self, comparison: Comparison) -> str:
+        base = self._facts.change.base.name
+        on_base = comparison.base_tally
+        subject = "the check"
+        if on_base and on_base.failing:
+            subject = self._sanitize_text(some_of(sorted(on_base.names(on_base.failing))))
+        if comparison.has_machine_changed:
+            observation = f"{base} now fails in the same way ({subject}), although it has passed before"
+        else:
+            observation = f"{base} fails in the same way as the new tests ({subject})"
+        return f"{observation}, so the suspect is shared state, such as a database or a port"
 
     @cached_property
     def _lines(self) -> list[FileLines]:
@@ -219,7 +259,7 @@ class Assessment:
             if comparison.head.tally and comparison.base_tally and mixed and mixed.tally:
                 unreported = self._changes.old_texts.keys() - comparison.base_tally.files - self._not_run
                 reported.update(self._covered(comparison, self._changes.tests.keys() - unreported))
-        others = self._observed_findings if self.has_passed else []
+        others = [] if self._failed else self._observed_findings
         return about_diff(self._changes, self._facts.diff, reported=reported, others=others)
 
     @cached_property

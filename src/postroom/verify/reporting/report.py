@@ -8,6 +8,7 @@ from postroom.verify.coverage.model import FileLines
 from postroom.verify.evidence.accounts import NewStatus, OldStatus
 from postroom.verify.evidence.files import FileEntry
 from postroom.verify.evidence.model import Base, Finding
+from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.reporting import markdown, text
 
 
@@ -48,16 +49,19 @@ class ChangeReport:
     commit: str
     base: Base
     has_passed: bool
-    """Whether each check passes, apart from tests that fail on the base in the same way."""
+    """Whether the outcome is a pass, or only old failures."""
     lines: list[FileLines]
     tests: list[TestEntry]
     test_files: list[FileEntry]
     findings: list[Finding]
     """The verdicts, a summary of the three lists above, and what the diff shows. A run stores only these."""
     explanation: str
-    """Why the checks fail, for the author of the change. Empty if they pass."""
+    """Why the checks fail or give no verdict, for the author of the change. Empty if they pass."""
+    outcome: Outcome = Outcome.PASSED
     obstacle: str = ""
-    """Why the change cannot be judged, if its failures say nothing about it."""
+    """Why there is no verdict. Empty with any other outcome."""
+    cause: Cause | None = None
+    """The kind of that obstacle."""
     runs: list[RunEntry] = field(default_factory=list)
 
     @property

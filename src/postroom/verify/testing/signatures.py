@@ -27,4 +27,9 @@ def signature(message: str) -> str:
         lines = [lines[0], marked_by_pytest[0]]
     reasons = "\n".join(" ".join(line.split()) for line in lines if not _SOURCE_OR_FRAME.match(line))
     reasons = _NEVER_A_VALUE.sub("", reasons)
-    return reasons if _COMPARES.search(reasons) else _CIRCUMSTANCE.sub("", reasons)
+    return reasons if is_assertion(reasons) else _CIRCUMSTANCE.sub("", reasons)
+
+
+def is_assertion(message: str) -> bool:
+    """Return whether a failure is a comparison of values, and not an error that has ended the test."""
+    return bool(_COMPARES.search(message))

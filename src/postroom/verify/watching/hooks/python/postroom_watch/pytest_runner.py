@@ -139,6 +139,8 @@ class Plugin:
     def pytest_sessionfinish(self, session: Any) -> Generator[None, Any, None]:
         yield
         if not self._record:
+            if self._config.option.collectonly and session.exitstatus == 0:  # that is no pass of any test
+                Record("pytest").end(is_whole=True, fails_only_in_tests=False)
             return
         items = getattr(session, "items", [])  # with xdist, only the workers have them
         unfinished = [item for item in items if item.nodeid not in self._ended]

@@ -1,0 +1,77 @@
+"""Remember on which trees of a repository a command has worked on this machine, and which tests have passed there.
+
+This never excuses a failure, and never replaces a run. It only shows that a failure on the base is not an old one.
+"""
+
+import json
+import logging
+from collections.abc import Collection
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from postroom.core.files import write_atomically
+from postroom.core.repository import repository_name
+from postroom.git.files import locked
+from postroom.git.repository import Git
+from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.results import digest
+
+MAX_TREES = 200
+"""For each command. The trees that were checked longest ago are forgotten."""
+MAX_ANCESTORS = 10_000
+LOCK_TIMEOUT_S = 10
+
+logger = logging.getLogger(__name__)
+
+
+class Passes(NamedTuple):
+    """What one command was seen to do on one tree."""
+
+    has_verdict: bool = False
+    """Whether it has passed, or has run all its tests with a few failures."""
+    has_passed: bool = False
+    tests: Collection[tuple[str, str]] = frozenset()
+    """The file and function of each test that has passed."""
+
+
+class History:
+    """The passes of a recipe's checks. The clones and worktrees of a repository share them."""
+
+    def __init__(self, data: Path, clone: Path, recipe: Recipe) -> None:
+        folder = data / "history" / digest(repository_name(clone))[:16]
+        self._folders = {check.name: folder / digest(check.directory, check.command)[:16] for check in recipe.checks}
+
+    def has_given_verdict(self, git: Git, commit: str) -> bool:
+        """Return whether each check has given a verdict on the files of a commit, or of one of its ancestors."""
+        trees = git.query("log", "--no-show-signature", "--format=%T", f"-{MAX_ANCESTORS}", commit, "--").split()
+        for check, folder in self._folders.items():
+            known = {file.name for file in folder.glob("*")}.intersection(trees)
+            if not any(self.read(check, tree).has_verdict for tree in known):
+                return False
+        return True
+
+    def read(self, check: str, tree: str) -> Passes:
+        with suppress(OSError, ValueError):  # that tree was never checked
+            has_verdict, has_passed, tests = json.loads((self._folders[check] / tree).read_text())
+            return Passes(has_verdict, has_passed, {(file, function) for file, function in tests})
+        return Passes()
+
+    def add(self, check: str, tree: str, passes: Passes) -> None:
+        """Add to what is known of a tree. Nothing that was seen there is taken back."""
+        if not any(passes):
+            return
+        folder = self._folders[check]
+        try:
+            folder.parent.parent.mkdir(0o700, exist_ok=True)
+            folder.mkdir(parents=True, exist_ok=True)
+            with locked(folder, timeout_s=LOCK_TIMEOUT_S):
+                known = self.read(check, tree)
+                has_verdict = known.has_verdict or passes.has_verdict
+                has_passed = known.has_passed or passes.has_passed
+                tests = sorted({*known.tests, *passes.tests})
+                write_atomically(folder / tree, json.dumps([has_verdict, has_passed, tests]))
+                for file in sorted(folder.iterdir(), key=lambda file: file.stat().st_mtime)[:-MAX_TREES]:
+                    file.unlink()
+        except OSError as error:  # an agent's sandbox may not let it write there
+            logger.info("cannot remember which tests have passed: %s", error)
