@@ -74,8 +74,8 @@ def require_repository(option: str) -> Repository:
 
 def start_checker(
     options: CheckOptions, git: Repository, settings: "Settings | None", *, agent: str, variables: Mapping[str, str]
-) -> None:
-    """Leave a checker in the background, and register it. It ends after this process."""
+) -> str:
+    """Leave a checker in the background, register it, and return its id. It ends after this process."""
     program = read_process(os.getpid())
     assert program
     configuration = configure(git, settings)
@@ -116,6 +116,7 @@ def start_checker(
             raise Unavailable("the checker did not start", hint=f"cat {log}")
         _register(launch, checker.id)
         shell.stdin.write(json.dumps(asdict(launch)) + "\n")
+    return launch.id
 
 
 def _register(launch: Launch, process: str) -> None:

@@ -33,7 +33,7 @@ def variables_for_copy(installed: Installed, workspace: CopiedWorkspace) -> dict
         variables["npm_config_verify_deps_before_run"] = "false"
     root = workspace.area.root
     if "VIRTUAL_ENV" not in variables:
-        environment = relocation.in_text(_find_environment(installed.origin, installed.versions.get("", ())))
+        environment = relocation.in_text(find_environment(installed.origin, installed.versions.get("", ())))
         if environment:
             variables |= {"VIRTUAL_ENV": environment, "PATH": f"{environment}/bin:{variables.get('PATH', '')}"}
     if not Path(variables.get("VIRTUAL_ENV", "")).is_relative_to(root):
@@ -61,7 +61,7 @@ def variables_for_worktree(variables: Mapping[str, str], *, clone: Path, worktre
     moved = {
         name: value if name.startswith("POSTROOM_") else relocation.in_text(value) for name, value in variables.items()
     }
-    environment = moved.get("VIRTUAL_ENV") or relocation.in_text(_find_environment(clone, os.listdir(clone)))
+    environment = moved.get("VIRTUAL_ENV") or relocation.in_text(find_environment(clone, os.listdir(clone)))
     if Path(environment).is_relative_to(worktree):
         return moved
     if environment and "VIRTUAL_ENV" not in moved:
@@ -69,7 +69,7 @@ def variables_for_worktree(variables: Mapping[str, str], *, clone: Path, worktre
     return own_code.redirect(moved, clone=clone, workspace=worktree)  # an editable install outside names the clone
 
 
-def _find_environment(clone: Path, names: Iterable[str]) -> str:
+def find_environment(clone: Path, names: Iterable[str]) -> str:
     """Return the folder of a Python environment that is not activated, or else "". `names` are the clone's entries."""
     candidates = [os.environ.get("UV_PROJECT_ENVIRONMENT", ".venv"), *sorted(names)]
     if (clone / ".venv").is_file():  # Pipenv writes the environment's path there
