@@ -43,7 +43,7 @@ async function runCLI(original, argv, ...rest) {
   const onExit = () => record.guard(() => finish(current, { hasReturned: false }));
   process.prependListener("exit", onExit);
   run = current;
-  const returned = await original(argv, ...rest);
+  const returned = await original({ ...argv, watch: false, watchAll: false }, ...rest); // watch mode never ends
   run = null;
   process.removeListener("exit", onExit);
   current.results = returned.results;
