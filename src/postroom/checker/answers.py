@@ -1,5 +1,6 @@
 """Answers the daemon's requests: records the files at a claim, and judges them at a completion."""
 
+import logging
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
@@ -7,9 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from postroom.checker.claims import Claim, ClaimLog
-from postroom.checker.connection import Connection
+from postroom.checker.connection import Connection, is_daemon_away
 from postroom.checker.folder import AgentFolder
-from postroom.checker.jobs import Jobs
+from postroom.checker.jobs import Jobs, describe_error
 from postroom.checker.launch import Launch
 from postroom.checker.neighbours import warn_of_neighbours
 from postroom.checker.submission import Submission
@@ -25,6 +26,8 @@ from postroom.standalone.local_copy import read_secret_files
 from postroom.verify.environment.installed import list_ignored
 
 _EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
+
+logger = logging.getLogger(__name__)
 
 
 class Answers:
@@ -60,9 +63,12 @@ class Answers:
             answer = self._judge(request, work)
         except UnresolvedConflicts as error:
             answer = _as_json(Judgement(replace(work, verdict="failed", summary=str(error)), str(error), True))
-        except OSError as error:
-            work = replace(work, summary=Redactor(self._launch.secrets).text(str(error)))
-            answer = _as_json(Judgement(work, work.describe()))
+        except Exception as error:  # the daemon asks the person about an answer without findings
+            if is_daemon_away(error):
+                raise
+            logger.exception("a request could not be answered")
+            work = replace(work, summary=Redactor(self._launch.secrets).text(describe_error(error)))
+            answer = _as_json(Judgement(work, work.describe(), is_refused=True))
         if answer:
             self._connection.answer(request.id, answer)
         return bool(answer)
@@ -124,4 +130,7 @@ class Answers:
 
 
 def _as_json(judgement: Judgement) -> dict[str, Any]:
-    return {"work": asdict(judgement.work), "text": judgement.text, "is_refused": judgement.is_refused}
+    answer = {"work": asdict(judgement.work), "text": judgement.text, "is_refused": judgement.is_refused}
+    if judgement.question:  # a daemon of 0.8 does not know the field
+        answer["question"] = judgement.question
+    return answer

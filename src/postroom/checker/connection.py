@@ -9,8 +9,15 @@ from postroom.core.address import find_daemon
 from postroom.core.check_requests import Duties, Start
 from postroom.core.request import call_anonymously
 from postroom.core.text import clean
+from postroom.errors import Unavailable
+from postroom.standalone.model import CannotCheck
 
 _DUTIES = TypeAdapter(Duties)
+
+
+def is_daemon_away(error: Exception) -> bool:
+    """Return whether the step that has raised this only has to be repeated later."""
+    return isinstance(error, Unavailable) and not isinstance(error, CannotCheck)
 
 
 class Connection:
@@ -21,6 +28,9 @@ class Connection:
 
     def await_duties(self, known_version: str, wait_s: float) -> Duties:
         return _DUTIES.validate_python(self._call("GET", self._path, version=known_version, wait_s=wait_s))
+
+    def record_problem(self, text: str) -> None:
+        self._call("PUT", f"{self._path}/problem", {"text": text})
 
     def record_start(self, request_id: str, start: Start) -> None:
         self._call("PUT", f"{self._path}/starts/{request_id}", asdict(start))

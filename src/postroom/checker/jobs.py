@@ -1,16 +1,14 @@
 """Runs checks in threads, for as long as somebody wants their results."""
 
-import logging
 import threading
 from collections.abc import Callable, Collection
 from contextlib import suppress
 
 from postroom.checker.running import CheckRunner, Result
 from postroom.checker.submission import Submission
+from postroom.errors import PostroomError
 from postroom.sandbox.cleanup import GRACE_S
 from postroom.sandbox.model import Interrupted
-
-logger = logging.getLogger(__name__)
 
 
 class _Job(threading.Thread):
@@ -21,14 +19,14 @@ class _Job(threading.Thread):
         self._on_end = on_end
         self.cancelled = threading.Event()
         self.result: Result | None = None
+        self.error: Exception | None = None
 
     def run(self) -> None:
         try:
             with suppress(Interrupted):
                 self.result = self._runner.run(self._submission, self.cancelled.is_set)
         except Exception as error:  # the agent must not wait for ever
-            logger.exception("a check has failed")
-            self.result = Result(obstacle=f"Postroom has failed: {error!r}")
+            self.error = error
         self._on_end()
 
 
@@ -42,13 +40,16 @@ class Jobs:
         self._ending: list[_Job] = []
 
     def result_of(self, submission: Submission) -> Result | None:
-        """Return None while the check runs. The first call starts it."""
+        """Return None while the check runs. The first call starts it. If Postroom itself fails, raise that error."""
         if submission.is_untouched:
             return Result()
         if submission.key not in self._jobs:
             self._jobs[submission.key] = _Job(self._runner, submission, self._on_end)
             self._jobs[submission.key].start()
-        return self._jobs[submission.key].result
+        job = self._jobs[submission.key]
+        if job.error:
+            raise job.error
+        return job.result
 
     def keep_only(self, submissions: Collection[Submission]) -> None:
         """End the other checks, and forget their results."""
@@ -63,3 +64,10 @@ class Jobs:
         self.keep_only([])
         for job in self._ending:
             job.join(3 * GRACE_S)
+
+
+def describe_error(error: Exception) -> str:
+    """Return Postroom's own failure in words. Only an unexpected error needs its type."""
+    if isinstance(error, OSError | PostroomError):
+        return str(error)
+    return f"{type(error).__name__}: {error}"

@@ -15,7 +15,7 @@ from pathlib import Path
 import psutil
 
 from postroom.checker.answers import Answers
-from postroom.checker.connection import Connection
+from postroom.checker.connection import Connection, is_daemon_away
 from postroom.checker.folder import AgentFolder
 from postroom.checker.jobs import Jobs
 from postroom.checker.launch import Launch
@@ -95,8 +95,11 @@ class Checker:
         if self._turns:
             try:
                 self._turns.follow(duties)
-            except OSError as error:
-                logger.warning("a turn is not checked: %s", error)
+            except Exception as error:  # the completions of todos still need this process
+                if is_daemon_away(error):
+                    raise
+                logger.exception("a turn is not checked")
+                self._turns.submission = None
             if self._turns.submission:
                 wanted.append(self._turns.submission)
         self._jobs.keep_only(wanted)

@@ -15,7 +15,6 @@ from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.model import Interrupted
 from postroom.standalone.local_copy import LocalCopy
 from postroom.standalone.local_folder import lock_local_folder, take_turn_to_test
-from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import ChangeToCheck, check_change
 from postroom.verify.execution.hangs import hang_limit_s
 from postroom.verify.execution.verifier import Verifier
@@ -80,14 +79,11 @@ class CheckRunner:
                 raise Interrupted("the check was withdrawn")
 
         root = submission.root
-        try:
-            with lock_local_folder(Path(self._launch.sandbox.data), root, while_waiting=require_wanted) as folder:
-                if self._last_pass and self._last_pass.serves(submission, folder):
-                    return self._last_pass.result
-                with take_turn_to_test(folder, root, at_once=self._launch.at_once, while_waiting=require_wanted):
-                    return self._check_in(folder, submission, is_cancelled)
-        except (CannotCheck, OSError) as error:
-            return Result(obstacle=str(error))
+        with lock_local_folder(Path(self._launch.sandbox.data), root, while_waiting=require_wanted) as folder:
+            if self._last_pass and self._last_pass.serves(submission, folder):
+                return self._last_pass.result
+            with take_turn_to_test(folder, root, at_once=self._launch.at_once, while_waiting=require_wanted):
+                return self._check_in(folder, submission, is_cancelled)
 
     def _check_in(self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
         """Check the files as a clone would have them. If that fails, the work may depend on its ignored files."""

@@ -27,6 +27,8 @@ class Judgement(NamedTuple):
     text: str
     is_refused: bool = False
     findings: Sequence[Finding] = ()
+    question: str = ""
+    """What the todo asks the person, if the agent cannot help."""
 
 
 def send_back_for_merge(submission: Submission, work: Work) -> Judgement | None:

@@ -7,6 +7,8 @@ import pytest
 from patience import PATIENCE_S
 
 COMMIT = "a" * 40
+REPORT = {"findings": [{"kind": "installed_environment"}]}
+"""The least that a run of the command leaves."""
 _numbers = count(1)
 
 
@@ -45,7 +47,7 @@ class CheckedAgent:
             "POST", f"/v1/todos/{todo.id}/complete", {"lease_id": todo.lease_id, "result": "OK"}
         )
 
-    async def answer(self, verdict, report=None, output="", **work):
+    async def answer(self, verdict, report=None, output="", *, is_refused=False, question="", **work):
         request = await self.next_request()
         work = {
             "agent": self.name,
@@ -55,7 +57,9 @@ class CheckedAgent:
             "commit": COMMIT,
         } | work
         text = f"It has {verdict}.{output}"
-        answer = {"work": work, "text": text, "is_refused": verdict == "failed", "report": report}
+        answer = {"work": work, "text": text, "is_refused": is_refused or verdict == "failed", "report": report}
+        if question:
+            answer["question"] = question
         await self.call_as_checker("PUT", f"/answers/{request['id']}", answer)
         return request
 

@@ -1,5 +1,6 @@
 from engines import on_sqlite
 from server.pages.support import press, read, read_text
+from work_queue.checks.conftest import REPORT
 
 pytestmark = on_sqlite
 DIFF = "diff --git a/cart.py b/cart.py\n--- a/cart.py\n+++ b/cart.py\n@@ -1 +1 @@\n-old\n+<b>new</b>\n"
@@ -22,7 +23,7 @@ async def test_only_a_checked_step_is_green_in_the_graph(ann, person, browser):
     plan = await person.create_plan("P", {title: {"title": title, "queue": "inbox"} for title in "ABC"})
     checked, unchecked, checking = plan.steps
     await ann.finish(checked.id)
-    await ann.finish(unchecked.id, "unchecked", commit="b" * 40)
+    await ann.finish(unchecked.id, "unchecked", commit="b" * 40, report=REPORT)
     claimed = await ann.claim(checking.id)
     await ann.propose(claimed)
     page = await read(browser, f"/plans/{plan.id}")

@@ -10,7 +10,7 @@ from postroom.core.fields import Id
 from postroom.core.http.http import StrictRoute, while_connected
 from postroom.core.http.services import services_of
 from postroom.queue.checks.checkers import Checkers
-from postroom.queue.checks.model import Answer, NewChecker, TurnFailure
+from postroom.queue.checks.model import Answer, CheckerProblem, NewChecker, TurnFailure
 
 router = APIRouter(prefix="/v1/checkers", route_class=StrictRoute, tags=["checkers"])
 
@@ -39,6 +39,12 @@ async def await_duties(
 ) -> Duties:
     """Long-poll until a checker's duties differ from those with this version."""
     return await while_connected(request.receive, checkers.await_duties(caller, id, version, wait_s))
+
+
+@router.put("/{id}/problem", status_code=204)
+async def record_problem(id: Id, problem: CheckerProblem, checkers: Service, caller: Caller) -> None:
+    """Say why a checker's command is not expected to work. `status` reports that until the command gives a verdict."""
+    await checkers.record_problem(caller, id, problem)
 
 
 @router.put("/{id}/starts/{request_id}", status_code=204)

@@ -13,7 +13,7 @@ from postroom.core.process import is_alive
 from postroom.core.text import clean
 from postroom.core.work import Work
 from postroom.errors import Conflict, NotFound
-from postroom.queue.checks.model import Answer, Check, Checker, NewChecker, TurnFailure
+from postroom.queue.checks.model import Answer, Check, Checker, CheckerProblem, NewChecker, TurnFailure
 from postroom.queue.checks.service import FIX_AND_REPEAT, Checks, mark_told, notice_for
 from postroom.queue.checks.store import CheckStore
 from postroom.queue.todos.changes import TodoChanges
@@ -55,6 +55,11 @@ class Checkers:
     async def unregister(self, caller: Caller, id: str) -> None:
         await self._remove(await self._get(caller, id))
 
+    async def record_problem(self, caller: Caller, id: str, problem: CheckerProblem) -> None:
+        """Let `status` report a problem, until the command gives a verdict."""
+        await self._get(caller, id)
+        await self._db.run("checks.set_problem", id=id, problem=problem.text)
+
     async def await_duties(self, caller: Caller, id: str, known_version: str, wait_s: float) -> Duties:
         """Return a checker's duties as soon as they differ from those that it knows."""
         checker = await self._get(caller, id)
@@ -88,6 +93,8 @@ class Checkers:
         checker = await self._get(caller, id)
         if answer.work.verdict == "checking":
             await self._db.transaction(lambda tx: _show_submitted(tx, checker, check_id, answer.work))
+        elif _is_checkers_failure(answer):
+            await self._apply(checker, check_id, _ask_about_failure(answer))
         else:
             await self._apply(checker, check_id, answer)
 
@@ -144,7 +151,7 @@ class Checkers:
         newest = checks[-1].id if checks else ""
         return ":".join(map(str, [*rows[0], len(checks), newest])), checks, rows[0]
 
-    async def _apply(self, checker: Checker, check_id: str, answer: Answer, *, question: str = "") -> None:
+    async def _apply(self, checker: Checker, check_id: str, answer: Answer) -> None:
         async def apply(tx: TodoTransaction) -> None:
             for check in await CheckStore(tx).find("get", id=check_id):  # a proposal locks in this order too
                 await tx.run("checks.lock_lease", id=check.todo_id, lease_id=check.lease_id)
@@ -157,26 +164,25 @@ class Checkers:
                 report=answer.report.model_dump_json() if answer.report else None,
             )
             for check in answered:
+                await _update_problem(tx, checker, answer)
                 if check.kind == "completion":
-                    await self._judge(tx, check, answer, question)
+                    await self._judge(tx, check, answer)
             tx.changes.append(Change(f"check:{check_id}"))
 
         await self._todos.transaction(apply)
 
-    async def _judge(self, tx: TodoTransaction, check: Check, answer: Answer, question: str) -> None:
+    async def _judge(self, tx: TodoTransaction, check: Check, answer: Answer) -> None:
         """Complete the todo, send it back, or ask the person."""
         _, proposal = await Proposals(tx).latest(str(check.todo_id), check.lease_id)
         assert proposal
         lease = {"id": proposal.id, "lease_id": proposal.lease_id}
         changes = TodoChanges(self._todos, tx)
-        if not answer.is_refused:
+        if not (answer.is_refused or answer.question):
             await changes.complete(Completion.of(proposal, answer.work))
             await Proposals(tx).discard(proposal.id)
             return
         [(_, queue, *_)] = await tx.run("checks.set_work", work=answer.work.dump(), **lease)
-        [(refusals,)] = await tx.run("checks.refusals", todo_id=proposal.id, lease_id=proposal.lease_id)
-        if not question and refusals >= MAX_REFUSALS:
-            question = f"The work of {check.agent} was sent back {refusals} times: {answer.work.summary}"
+        question = answer.question or await _ask_about_refusals(tx, check, answer.work)
         if question:
             note = f"{question}\n{_CHOICE.format(id=proposal.id)}"
             await changes.end_attempt(Outcome(id=proposal.id, lease_id=proposal.lease_id, outcome="asked", note=note))
@@ -199,7 +205,7 @@ class Checkers:
                 work = replace(todo.work or work, verdict="unchecked", summary=reason)
             text = f"Nothing was checked, since {reason}. Ask your user to start you again."
             question = f"The work was not checked, since {reason}. Start that agent again with `postroom run --check`."
-            await self._apply(checker, check.id, Answer(work=work, text=text, is_refused=True), question=question)
+            await self._apply(checker, check.id, Answer(work=work, text=text, is_refused=True, question=question))
 
     async def _remove(self, checker: Checker) -> None:
         """Forget the checker of a program that has ended, and give back the todos that were kept for a verdict."""
@@ -214,6 +220,42 @@ class Checkers:
             return await _withdraw(tx)
 
         self._todos.transitions.publish(await self._todos.transaction(remove))
+
+
+def _is_checkers_failure(answer: Answer) -> bool:
+    """Return whether there is no verdict, and no run that explains it. A checker of 0.8 would let that finish."""
+    if answer.has_findings or answer.question:
+        return False
+    return answer.work.verdict == "unchecked" or (answer.work.verdict == "incomplete" and not answer.is_refused)
+
+
+def _ask_about_failure(answer: Answer) -> Answer:
+    work = answer.work
+    question = (
+        f"The work of {work.agent} was not checked, since Postroom has failed: {work.summary}\n"
+        f"Repair that. If Postroom was removed or updated meanwhile, quit {work.agent} and start it again."
+    )
+    text = f"Nothing was checked, since Postroom has failed: {work.summary}"
+    return answer.model_copy(update={"is_refused": True, "question": question, "text": text})
+
+
+async def _ask_about_refusals(tx: Transaction, check: Check, work: Work) -> str:
+    """Return a question if this refusal is one too many. Those without a verdict are no tries of the agent."""
+    [(tries, unchecked)] = await tx.run("checks.refusals", todo_id=check.todo_id, lease_id=check.lease_id)
+    if tries >= MAX_REFUSALS:
+        return f"The work of {check.agent} was sent back {tries} times: {work.summary}"
+    if unchecked >= MAX_REFUSALS:
+        return f"The work of {check.agent} still cannot be checked: {work.summary}\nRepair that first."
+    return ""
+
+
+async def _update_problem(tx: Transaction, checker: Checker, answer: Answer) -> None:
+    """Keep `status` informed of a command that lets work finish unchecked."""
+    work = answer.work
+    if work.verdict == "unchecked" and not answer.is_refused:
+        await tx.run("checks.set_problem", id=checker.id, problem=work.summary)
+    elif work.verdict in ("passed", "old_failures", "failed") and answer.has_findings:
+        await tx.run("checks.clear_problems", id=checker.id, command=checker.command, repository=work.repository)
 
 
 async def _show_submitted(tx: Transaction, checker: Checker, check_id: str, work: Work) -> None:

@@ -53,6 +53,17 @@ where id = :id;
 update checkers set is_dead = true
 where id = :id;
 
+-- name: set_problem
+update checkers set problem = :problem
+where id = :id;
+
+-- name: clear_problems
+-- The command works, so it does for the repository's other agents too.
+update checkers set problem = null
+where problem is not null and (id = :id or (command = :command and program in (
+  select agent_ids.id from agent_ids join agents on agents.name = agent_ids.agent where agents.repository = :repository
+)));
+
 -- name: remove_checker
 delete from checkers
 where id = :id;
@@ -203,8 +214,9 @@ where id = :id and checker_id = :checker_id and kind <> 'start' and answer is nu
 returning {checks.columns};
 
 -- name: refusals
-select count(*) from checks
-where todo_id = :todo_id and lease_id = :lease_id and kind = 'completion' and verdict in ('failed', 'incomplete');
+select count(*) filter (where verdict in ('failed', 'incomplete')), count(*) filter (where verdict = 'unchecked')
+from checks
+where todo_id = :todo_id and lease_id = :lease_id and kind = 'completion';
 
 -- name: await
 update checks set awaited_until = {now} + :wait_ms

@@ -53,7 +53,19 @@ class Answer(Input):
     work: Work
     text: Annotated[Note, Field(description="What the agent is told.")]
     is_refused: Annotated[bool, Field(description="Whether a completion with these files is sent back.")] = False
+    question: Annotated[Note, Field(description="If given, the todo is not done, and asks the person this.")] = ""
     report: WorkReport | None = None
+
+    @property
+    def has_findings(self) -> bool:
+        """Whether the command has run. Any run leaves findings, also one without a verdict."""
+        return bool(self.report and self.report.findings)
+
+
+class CheckerProblem(Input):
+    """Why a checker's command is not expected to work."""
+
+    text: Note
 
 
 class TurnFailure(Input):

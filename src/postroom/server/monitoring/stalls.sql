@@ -49,4 +49,9 @@ select agent, 'the checker of ' || agent || ' has died', 'it gets no todos until
        'quit ' || agent || ', and start it again with the same command'
 from {checks.current}
 where is_dead
+union all
+select agent, 'the check of ' || agent || ' gives no verdict', problem, null,
+       'make `' || command || '` work in the folder of ' || agent || ', or start it again with another --check'
+from {checks.current}
+where problem is not null and not is_dead
 order by 1;

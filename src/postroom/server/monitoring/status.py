@@ -30,6 +30,8 @@ from postroom.sources.registry import Sources
 STUCK_AFTER_MS = 300_000
 """How long a todo or message may wait before it counts as a problem."""
 AGENTS = "postroom agents"
+VERSION = version("postroom")
+"""Read once, since the package may be removed or replaced while the daemon runs."""
 
 
 @dataclass
@@ -89,9 +91,7 @@ class Monitor:
                 what = "the newest settings are not used"
                 problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
         machines = [] if caller.role == "agent" else await self.runners.machines.list_all()
-        return Status(
-            version("postroom"), now, self.fault, list(queues.values()), mail, problems, polls=polls, machines=machines
-        )
+        return Status(VERSION, now, self.fault, list(queues.values()), mail, problems, polls=polls, machines=machines)
 
     async def find_dead(self, queue: str) -> list[str]:
         """Return the ids of the dead letters that `status` names as a queue's problem."""
