@@ -1,11 +1,12 @@
 """`postroom run --check` and `--worktree`, with a real daemon, real checkers and shells as agents."""
 
 import subprocess
+from functools import partial
 
 import psutil
 import pytest
 
-from checker.support import BREAK, CHECK, feature, is_running
+from checker.support import BREAK, CHECK, feature, is_running, make_shop
 from commands import refuse
 from patience import PATIENCE_S
 from processes import serve, wait_until
@@ -362,6 +363,22 @@ def test_the_worktree_of_a_running_agent_is_not_given_to_another(team):
     assert second.returncode == 1
     assert "ann is running already" in second.stderr
     assert "the name ann is in use, so this agent is ann-2" in team.start("ann", check=None).greeting
+
+
+def test_a_name_that_runs_in_another_project_is_refused_before_anything_is_made(team, tmp_path):
+    ann = team.start("ann", "--worktree", check=None)
+    blog = make_shop(tmp_path / "blog")
+    command = ["postroom", "run", "--name", "ann", "--worktree", "--", "true"]
+    launch = partial(
+        subprocess.run, command, cwd=blog, env=team.variables, capture_output=True, text=True, timeout=PATIENCE_S
+    )
+    assert f"ann is running already, in {ann.folder}" in launch().stderr
+    assert not (tmp_path / "blog-ann").exists()
+    assert sh(blog, "git branch --format='%(refname:short)'") == "main"
+    assert [agent["name"] for agent in team.ask("agents")] == ["ann"]
+
+    ann.close()
+    assert launch().returncode == 0
 
 
 def test_secrets_are_redacted_before_they_are_stored(team):

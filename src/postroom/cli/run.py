@@ -3,6 +3,7 @@
 import os
 import shutil
 from collections.abc import Sequence
+from contextlib import nullcontext
 from enum import Enum, auto
 from pathlib import Path
 from typing import Any
@@ -94,11 +95,10 @@ def run(
     if has_consent and connection in (Connection.TOOLS, Connection.PLUGIN):
         command = launch_options.approve_tools(command, has_plugin=connection is Connection.PLUGIN)
 
-    if workplace:
-        workplace.enter()
-    os.environ["POSTROOM_AGENT"] = name or os.environ.get("POSTROOM_AGENT") or "."
-    caller.become_agent(program)
-    agent = _attach(queues or ["inbox"], channels, connection)
+    with workplace.enter() if workplace else nullcontext():
+        os.environ["POSTROOM_AGENT"] = name or os.environ.get("POSTROOM_AGENT") or "."
+        caller.become_agent(program)
+        agent = _attach(queues or ["inbox"], channels, connection)
     os.environ["POSTROOM_AGENT"] = agent["name"]
     if workplace:
         workplace.require_own_worktree(agent["name"])

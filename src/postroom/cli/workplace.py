@@ -4,19 +4,23 @@ import math
 import os
 import re
 import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext, suppress
 from functools import partial
 from pathlib import Path
 
 import click
 
+from postroom.checker.connection import Connection
+from postroom.checker.forecast import find_problem
 from postroom.checker.launch import TIMEOUT_S, CheckOptions, require_repository, start_checker
 from postroom.checker.neighbours import warn_of_neighbours
-from postroom.cli import output
+from postroom.cli import background, output
 from postroom.cli.command import WrongUsage
 from postroom.cli.serve import has_settings, load_settings
-from postroom.core.address import data_folder
-from postroom.core.request import call
-from postroom.errors import Conflict
+from postroom.core.address import data_folder, find_daemon
+from postroom.core.request import call, call_anonymously
+from postroom.errors import Conflict, NotFound
 
 _BRANCH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
 _say = partial(click.echo, err=True)
@@ -50,27 +54,36 @@ class Workplace:
         self._settings = load_settings({}) if check and has_settings() else None
         self._variables: dict[str, str] = {}
 
-    def enter(self) -> None:
-        """Move this process into the worktree. Call this before the process becomes an agent."""
-        if self._worktree_name:
-            self._enter_worktree(self._worktree_name)
-        self._variables = dict(os.environ)
+    @contextmanager
+    def enter(self) -> Iterator[None]:
+        """Move this process into the worktree. Let it become an agent in the block, which holds the name for it."""
+        name = self._worktree_name
+        with background.exclusively(f"launch-{name}") if name else nullcontext():
+            if name:
+                _require_free_name(name)
+                self._enter_worktree(name)
+            self._variables = dict(os.environ)
+            yield
 
     def require_own_worktree(self, agent: str) -> None:
-        """The daemon gives an agent another name if the one that it has asked for is in use."""
+        """The daemon gives an agent another name if another machine has just taken it, or cannot say that earlier."""
         name = self._worktree_name
         if name and agent != name:
-            raise Conflict(f"{name} is running already, in {self._git.folder}", hint="choose another --name")
+            raise Conflict(f"{name} is running already", hint="choose another --name")
 
     def start_checker(self, agent: str, *, sees_turns: bool) -> None:
         options = self._options
         if options is None:
             return
-        start_checker(options, self._git, self._settings, agent=agent, variables=self._variables)
+        checker_id = start_checker(options, self._git, self._settings, agent=agent, variables=self._variables)
         check = f"`{options.command}`"
         if Path.cwd() != self._git.folder:
             check += f" in {Path.cwd().relative_to(self._git.folder)}/"
         _say(f"{agent}'s work is checked with {check}, which runs its code with your rights, unasked.")
+        if problem := find_problem(options.command, self._git, Path.cwd(), self._variables):
+            output.warn(f"the check does not work: {problem}. Until it does, no work is checked.")
+            with suppress(NotFound):  # a daemon of 0.8 lacks the route
+                Connection(checker_id).record_problem(problem)
         if warning := warn_of_neighbours(call("GET", "/v1/agents"), name=agent, root=self._git.folder):
             output.warn(f"{warning}. To keep them apart, add --worktree.")
         if options.checks_turns and not sees_turns:
@@ -93,6 +106,13 @@ class Workplace:
             folder = self._git.folder
         os.chdir(folder)
         os.environ["PWD"] = os.getcwd()
+
+
+def _require_free_name(name: str) -> None:
+    for agent in call_anonymously(find_daemon(), "GET", "/v1/agents"):
+        if agent["name"] == name and agent.get("is_running"):  # daemons up to 0.8 lack the field
+            place = f", in {agent['directory']}" if agent["directory"] else ""
+            raise Conflict(f"{name} is running already{place}", hint="choose another --name")
 
 
 def _require_valid_syntax(command: str) -> None:

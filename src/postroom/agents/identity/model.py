@@ -133,6 +133,8 @@ class AgentView(Agent):
     channels: list[str] = field(default_factory=list)
     repositories: list[str] = field(default_factory=list)
     queues: list[str] = field(default_factory=list)
+    is_running: bool = False
+    """Whether it has a process that has not ended. A further program with its name would get another one."""
 
     @property
     def state(self) -> str:

@@ -247,7 +247,9 @@ class Agents:
         agents = await self.store.all(ALIVE_MS)
         subscriptions = await self.store.subscriptions()
         awaited = {wait.sender: wait.recipient for wait in await self.store.reply_waits()}
+        running = {name for id, name, is_idle in await self.store.processes() if not _has_ended(id, is_idle)}
         for agent in agents:
+            agent.is_running = agent.name in running
             if agent.name in awaited:
                 agent.awaits = f"a reply from {awaited[agent.name]}"
             topics = {"channel": agent.channels, "repository": agent.repositories, "queue": agent.queues}
@@ -288,16 +290,12 @@ class Agents:
         return [process for id in ids if (process := find_process(id))]
 
     async def _find_living(self) -> dict[str, str]:
-        """Return the processes that live, each with its agent, and forget the others. Who had no other one has gone.
-
-        Of a process on another machine nobody knows. It counts as ended after an hour without a call.
-        """
+        """Return the processes that live, each with its agent, and forget the others. Who had no other one has gone."""
         await self.leave_closed()  # else a notice could still go to the pane of a process that has ended
         living: dict[str, str] = {}
         ended: dict[str, str] = {}
         for id, name, idle in await self.store.processes():
-            lives = is_alive(id)
-            (ended if lives is False or (lives is None and idle) else living)[id] = name
+            (ended if _has_ended(id, idle) else living)[id] = name
         if ended:
             await self.store.remove_ids(list(ended))
             self.names.clear()
@@ -350,6 +348,12 @@ class Agents:
             raise Invalid(f"{name!r} cannot be the name of an agent", field="agent")
         await self.store.use(name, caller.token, origin)
         return name
+
+
+def _has_ended(process_id: str, is_idle: bool) -> bool:
+    """Of a process on another machine nobody knows. It counts as ended after an hour without a call."""
+    lives = is_alive(process_id)
+    return is_idle if lives is None else not lives
 
 
 def _name_of(origin: Origin) -> str:
