@@ -387,7 +387,7 @@ def test_secrets_are_redacted_before_they_are_stored(team):
     ann = team.start("ann")
     id = team.create("Work")
     ann.claim(id)
-    ann.do(f"sed -i 's/sum(prices)/\"{secret}\"/' src/cart.py")
+    ann.do(f"sed -i 's/sum(prices)/\"{secret}\"/' src/cart.py; git commit -qam Leak")
     assert "'[redacted]' != 3" in ann.is_sent_back(id)
     assert not any(secret.encode() in file.read_bytes() for file in team.data.glob("*.db*"))
 

@@ -1,15 +1,21 @@
 """A checker's calls to the daemon. They name no agent, so they are not taken for its work."""
 
+from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
 
 from pydantic import TypeAdapter
 
+from postroom.checker.launch import Launch
+from postroom.checker.secrecy import redact_fields
 from postroom.core.address import find_daemon
 from postroom.core.check_requests import Duties, Start
 from postroom.core.request import call_anonymously
 from postroom.core.text import clean
 from postroom.errors import Unavailable
+from postroom.git.repository import Repository
+from postroom.sandbox.redaction import Redactor
+from postroom.standalone.local_copy import read_secret_files
 from postroom.standalone.model import CannotCheck
 
 _DUTIES = TypeAdapter(Duties)
@@ -21,10 +27,15 @@ def is_daemon_away(error: Exception) -> bool:
 
 
 class Connection:
-    """Each method raises a PostroomError, which is Unavailable while the daemon is away."""
+    """All that a checker sends passes through here, and loses its secrets.
 
-    def __init__(self, checker_id: str) -> None:
-        self._path = f"/v1/checkers/{checker_id}"
+    Each method raises a PostroomError, which is Unavailable while the daemon is away.
+    """
+
+    def __init__(self, launch: Launch) -> None:
+        self._path = f"/v1/checkers/{launch.id}"
+        self._home = Repository(launch.root)
+        self._redactor = Redactor(launch.secrets)
 
     def await_duties(self, known_version: str, wait_s: float) -> Duties:
         return _DUTIES.validate_python(self._call("GET", self._path, version=known_version, wait_s=wait_s))
@@ -48,4 +59,8 @@ class Connection:
         self._call("DELETE", self._path)
 
     def _call(self, method: str, path: str, body: Any = None, **query: Any) -> Any:
+        if body is not None:
+            with suppress(OSError):  # the folder may be gone, and the secrets that it had are still known
+                self._redactor.learn(read_secret_files(self._home))
+            body = redact_fields(body, self._redactor)
         return call_anonymously(find_daemon(), method, path, clean(body), **query)

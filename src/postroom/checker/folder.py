@@ -10,6 +10,7 @@ from pathlib import Path
 from urllib.parse import quote
 
 from postroom.checker.claims import Claim, find_first, list_attempts
+from postroom.checker.secrecy import commit_without_secrets
 from postroom.checker.submission import Submission
 from postroom.core.check_requests import CheckRequest, Handover, Start
 from postroom.core.repository import repository_name
@@ -18,7 +19,7 @@ from postroom.git.inclusion import has_changes_of, keeps_files
 from postroom.git.limits import some_of
 from postroom.git.merging import merge_commit
 from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
-from postroom.git.uncommitted import UnresolvedConflicts, commit_work
+from postroom.git.uncommitted import UnresolvedConflicts
 from postroom.standalone.model import CannotCheck
 from postroom.standalone.revisions import find_default_base
 from postroom.verify.environment.installed import list_ignored
@@ -44,7 +45,7 @@ class AgentFolder:
         head = self._read_head()
         commit = head
         with suppress(UnresolvedConflicts):
-            commit = commit_work(self.git, head=head, base=head, private=()).commit
+            commit = commit_without_secrets(self.git, head=head, base=head).commit
         if commit != head:
             commit = self._find_handed_over(commit, head) or commit
         branch = self._read_branch()
@@ -62,7 +63,7 @@ class AgentFolder:
         starts = [start for start in request.starts if git.resolve(start.commit)] or [launch]
         start = next((start for start in starts if start.directory == str(self.root)), starts[0])
         head = self._read_head()
-        files = commit_work(git, head=head, base=start.commit, private=())
+        files = commit_without_secrets(git, head=head, base=start.commit)
         commit = files.commit
         tips = [head] if commit == head else git("rev-parse", f"{commit}^@").split()
 

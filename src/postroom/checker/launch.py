@@ -17,7 +17,7 @@ from postroom.core.request import call
 from postroom.errors import Invalid, NotFound, Unavailable
 from postroom.git.repository import Git, GitError, Repository
 from postroom.sandbox.config import SandboxConfig
-from postroom.sandbox.redaction import Redactor, find_in_file
+from postroom.sandbox.redaction import Redactor, find_in_command
 from postroom.standalone.configuration import configure
 
 if TYPE_CHECKING:
@@ -50,13 +50,14 @@ class Launch(CheckOptions):
     sandbox: SandboxConfig
     """Only its limits and its data folder apply."""
     secrets: dict[str, str]
+    """Those of the settings, the variables and the command, each with its source."""
     at_once: int
     """How many checks the machine runs at a time."""
 
     @property
     def shown_command(self) -> str:
         """The command without any secret that it sets."""
-        return Redactor(self.secrets | find_in_file("--check", self.command.replace(" ", "\n"))).text(self.command)
+        return Redactor(self.secrets).text(self.command)
 
 
 def require_repository(option: str) -> Repository:
@@ -74,8 +75,8 @@ def require_repository(option: str) -> Repository:
 
 def start_checker(
     options: CheckOptions, git: Repository, settings: "Settings | None", *, agent: str, variables: Mapping[str, str]
-) -> str:
-    """Leave a checker in the background, register it, and return its id. It ends after this process."""
+) -> Launch:
+    """Leave a checker in the background, register it, and return what it has got. It ends after this process."""
     program = read_process(os.getpid())
     assert program
     configuration = configure(git, settings)
@@ -89,7 +90,7 @@ def start_checker(
         head=git.resolve("HEAD"),
         time=int(time.time()),
         sandbox=replace(sandbox, command_limit_s=options.timeout_s or sandbox.command_limit_s),
-        secrets=configuration.environment.secrets,
+        secrets=configuration.environment.secrets | find_in_command(options.command),
         at_once=(settings and settings.at_once) or max(1, (os.cpu_count() or 1) // 2),
     )
     log = data_folder() / "checkers" / f"{agent}.log"
@@ -116,7 +117,7 @@ def start_checker(
             raise Unavailable("the checker did not start", hint=f"cat {log}")
         _register(launch, checker.id)
         shell.stdin.write(json.dumps(asdict(launch)) + "\n")
-    return launch.id
+    return launch
 
 
 def _register(launch: Launch, process: str) -> None:

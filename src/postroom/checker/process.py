@@ -20,6 +20,7 @@ from postroom.checker.folder import AgentFolder
 from postroom.checker.jobs import Jobs
 from postroom.checker.launch import Launch
 from postroom.checker.running import CheckRunner
+from postroom.checker.secrecy import RedactingFormatter
 from postroom.checker.turns import TurnChecks
 from postroom.core.check_requests import Duties
 from postroom.core.process import find_process, inspection_errors, read_directory
@@ -43,7 +44,7 @@ class Checker:
     def __init__(self, launch: Launch) -> None:
         self._launch = launch
         self._home = Repository(launch.root)
-        self._connection = Connection(launch.id)
+        self._connection = Connection(launch)
         self._changed = threading.Event()
         self._duties = Duties(version="", requests=[], turn=0, is_in_turn=False, holds_todo=False)
         self._reached_at = time.monotonic()
@@ -139,4 +140,7 @@ def _find_server_directory(pid: int) -> str | None:
 
 if __name__ == "__main__":
     values = read_request()
+    handler = logging.StreamHandler()
+    handler.setFormatter(RedactingFormatter(values["secrets"]))
+    logging.basicConfig(handlers=[handler])
     Checker(Launch(**values | {"sandbox": SandboxConfig(**values["sandbox"])})).run()

@@ -62,7 +62,8 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
     is_tested = result.passes and not (result.needs_ignored or submission.lacking)
     work = replace(work, verdict=verdict, summary=summary, warnings=warnings, is_tested=is_tested)
     if result.has_new_failure:
-        return Judgement(work, describe_failure(result, f"{work.revision}, in {work.directory}"), True, findings)
+        failure = describe_failure(result, f"{work.revision}, in {work.directory}")
+        return Judgement(work, "\n".join([*submission.warnings, failure]), True, findings)
 
     unreported = [warning for warning in warnings if warning not in reported]
     parts = [replace(work, warnings=unreported).describe()]

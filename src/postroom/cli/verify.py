@@ -19,6 +19,7 @@ from postroom.cli.serve import has_settings, load_settings
 from postroom.cli.terminal import Terminal
 from postroom.core.hosts import Host
 from postroom.errors import PostroomError
+from postroom.sandbox.redaction import find_in_command
 from postroom.standalone import github_actions
 from postroom.standalone.check import BranchCheck, require_verdict
 from postroom.standalone.configuration import configure
@@ -171,6 +172,8 @@ def _check(
     try:
         git = find_repository(Path.cwd())
         configuration = configure(git, load_settings({}) if has_settings() else None)
+        for command in filter(None, (options.setup, options.check)):
+            configuration.environment.secrets.update(find_in_command(command))
         if options.local:
             from postroom.standalone.local import LocalCheck
 

@@ -21,6 +21,7 @@ from postroom.cli.serve import has_settings, load_settings
 from postroom.core.address import data_folder, find_daemon
 from postroom.core.request import call, call_anonymously
 from postroom.errors import Conflict, NotFound
+from postroom.sandbox.redaction import Redactor, find_in_command
 
 _BRANCH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
 _say = partial(click.echo, err=True)
@@ -75,15 +76,15 @@ class Workplace:
         options = self._options
         if options is None:
             return
-        checker_id = start_checker(options, self._git, self._settings, agent=agent, variables=self._variables)
-        check = f"`{options.command}`"
+        launch = start_checker(options, self._git, self._settings, agent=agent, variables=self._variables)
+        check = f"`{launch.shown_command}`"
         if Path.cwd() != self._git.folder:
             check += f" in {Path.cwd().relative_to(self._git.folder)}/"
         _say(f"{agent}'s work is checked with {check}, which runs its code with your rights, unasked.")
         if problem := find_problem(options.command, self._git, Path.cwd(), self._variables):
             output.warn(f"the check does not work: {problem}. Until it does, no work is checked.")
             with suppress(NotFound):  # a daemon of 0.8 lacks the route
-                Connection(checker_id).record_problem(problem)
+                Connection(launch).record_problem(problem)
         if warning := warn_of_neighbours(call("GET", "/v1/agents"), name=agent, root=self._git.folder):
             output.warn(f"{warning}. To keep them apart, add --worktree.")
         if options.checks_turns and not sees_turns:
@@ -120,4 +121,5 @@ def _require_valid_syntax(command: str) -> None:
         ["/bin/sh", "-n", "-c", command], capture_output=True, text=True, errors="replace", timeout=TIMEOUT_S
     )
     if shell.returncode:
-        raise WrongUsage(f"the shell cannot read --check: {shell.stderr.strip()}")
+        reason = Redactor(find_in_command(command)).text(shell.stderr.strip())
+        raise WrongUsage(f"the shell cannot read --check: {reason}")

@@ -3,7 +3,10 @@
 import json
 import os
 import re
+import shlex
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from itertools import pairwise
 from typing import Any
 from urllib.parse import unquote
 
@@ -46,6 +49,10 @@ _LONG_WORD = re.compile(r"[\w+/=-]{20,}", re.ASCII)
 _RANDOM = re.compile(r"(?<![A-Za-z0-9+])(?=[A-Za-z+]*\d)(?=[\d+]*[A-Za-z])[A-Za-z0-9+]{16}")
 _PATH_OR_REFERENCE = re.compile(r"[~.]{,2}/[\w./-]*|\$\{.*\}|\$[A-Z_]+|<.*>|\{\{.*\}\}")
 _MIN_CONFIDENTIAL_LINE = 32
+_SHELL_WORD = re.compile(r"""(?:[^\s;&|()<>'"\\]|\\.|'[^']*'|"(?:\\.|[^"\\])*")+""", re.DOTALL)
+_SHELL_ASSIGNMENT = re.compile(r"(?:--?[\w-]+=(?=\w+=))?([\w.-]+)=(.+)", re.DOTALL)
+"""Also the last one in `--env=NAME=value`."""
+_HEADER = re.compile(r"(?i)\b(?:bearer|basic|[\w-]*(?:token|api-?key):) +(\S+)$")
 
 
 def is_placeholder(value: str) -> bool:
@@ -89,6 +96,57 @@ def find_in_file(path: str, text: str, *, is_confidential: bool = False) -> dict
     return secrets
 
 
+def find_in_command(command: str) -> dict[str, str]:
+    """Return the secrets that a shell command has in its assignments, options and URLs, with their sources."""
+    secrets: dict[str, str] = {}
+    for previous, word in pairwise(["", *_SHELL_WORD.findall(command)]):
+        text = _unquote_word(word)
+        is_quoted = text != word and " " in text
+        if is_quoted and re.fullmatch(r"-\w*c|eval", previous):  # as in `sh -c 'NAME=value pytest'`
+            secrets |= find_in_command(text)
+        elif values := _find_in_word(previous, word):
+            secrets |= dict.fromkeys(values, "a value from the command")
+        elif is_quoted:  # as in `PYTEST_ADDOPTS='-q --token=value'`
+            secrets |= find_in_command(text)
+    return secrets
+
+
+def _find_in_word(previous: str, word: str) -> list[str]:
+    """A value that is too plain to be replaced everywhere is returned together with its name."""
+    name = ""
+    value = _unquote_word(word)
+    spelling = word
+    phrase = word
+    if assignment := _SHELL_ASSIGNMENT.fullmatch(value):
+        name, value = assignment.groups()
+        spelling = word.partition(f"{name}=")[2]
+    elif re.fullmatch(r"--[\w-]+", previous) and not value.startswith("-") and "/" not in value:
+        name = previous
+        phrase = f"{previous} {word}"
+    if spelling.lstrip('"').startswith(("$", "`")):  # the shell gets the value from elsewhere
+        name = ""
+    secrets = [*find_in_setting(f"_{name}", value), *_HEADER.findall(value)]
+    if value in secrets and value not in spelling:  # the command has it with escapes
+        secrets.append(spelling)
+    return [secret if _is_distinctive(secret) else phrase for secret in secrets if secret]
+
+
+def redact_command(command: str) -> str:
+    """Return a shell command without the secrets that it has."""
+    return Redactor(find_in_command(command)).text(command)
+
+
+def _unquote_word(word: str) -> str:
+    with suppress(ValueError):  # a line break or a quote of another shell
+        return " ".join(shlex.split(word))
+    return word
+
+
+def _is_distinctive(secret: str) -> bool:
+    """Whether a value can be replaced wherever it occurs."""
+    return len(secret) >= MIN_LENGTH and not _WORD.fullmatch(secret)
+
+
 def _bare(value: str) -> str:
     """Return an unquoted value without a trailing comment or comma."""
     return value.partition(" #")[0].strip().removesuffix(",")
@@ -109,7 +167,7 @@ class Redactor:
         forms: dict[str, str] = {}
         for secret, source in self.secrets.items():
             for line in map(str.strip, secret.splitlines()):
-                if len(line) >= MIN_LENGTH and not _WORD.fullmatch(line):
+                if _is_distinctive(line):
                     quoted = (json.dumps(line, ensure_ascii=escaped)[1:-1] for escaped in (True, False))
                     forms |= dict.fromkeys([line, *quoted], source)
         self._forms = sorted(forms.items(), key=lambda form: -len(form[0]))

@@ -96,7 +96,7 @@ class Shell:
         except Unavailable as error:
             result = CommandResult(1, str(error), "", stage="service")
         if step:
-            self.log.begin(step, script)
+            self.log.begin(step, self.redactor.text(script))
             if self._logs_end(result):
                 self.log.end(step, result)
         return result
@@ -189,8 +189,9 @@ class Shell:
             limits=Limits(time_s=time_limit_s, output_bytes=MAX_COMMAND_OUTPUT),
             needs=needs,
         )
+        shown = self.redactor.text(script)
         observer = _ScriptObserver(
-            script, step=step, needs=needs, log=self.log if step else Log(), copy_output=self.copy_output
+            shown, step=step, needs=needs, log=self.log if step else Log(), copy_output=self.copy_output
         )
         started_at = time.monotonic()
         observer.begin()

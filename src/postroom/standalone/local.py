@@ -88,7 +88,7 @@ class LocalCheck:
         """Name the commands and the runtimes, so that a wrong choice is seen before the tests end."""
         area = verifier.workspace.area
         commands = [check.command.replace(str(area.root), str(self.clone.folder)) for check in verifier.recipe.checks]
-        rows = [("command", one_line(command)) for command in commands]
+        rows = [("command", one_line(verifier.shell.redactor.text(command))) for command in commands]
         with self.dialog.waiting("copying the clone"):
             verifier.workspace.checkout(revisions.head, verifier.recipe)
         folder = area.folder(verifier.recipe.checks[0].directory)

@@ -6,12 +6,13 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
+from postroom.git.files import delete
 from postroom.git.limits import some_of
 from postroom.git.repository import Repository
 from postroom.sandbox import secret_files, toolchain
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.progress import Progress
-from postroom.sandbox.redaction import Redactor
+from postroom.sandbox.redaction import Redactor, find_in_command
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.unconfined import Unconfined
 from postroom.standalone.local_variables import find_redirected_installs, variables_for_copy
@@ -32,6 +33,7 @@ class LocalCopy:
     ) -> None:
         """`work_tree` is what `borrow` has written into `folder / "source"`, and `commit` has the clone's files."""
         self._folder = folder
+        self._clone = clone
         self.source = Repository(folder / "source")
         self.installed = list_installed(clone, work_tree, commit, omit)
         self.workspace = CopiedWorkspace(
@@ -60,10 +62,14 @@ class LocalCopy:
     ) -> Verifier:
         origin = self.installed.origin
         config = replace(sandbox, data=str(self._folder), repository=str(origin), sandbox=False, wrapper=[])
+        redactor = Redactor(secrets | read_secret_files(self._clone))
+        for entry in recipe.entries:
+            redactor.learn(find_in_command(entry.command))
+        recipe = replace(recipe, entries=[replace(entry, name=redactor.text(entry.name)) for entry in recipe.entries])
         shell = Shell(
             isolation=Unconfined(config=config, variables=self._variables),
             area=self.workspace.area,
-            redactor=Redactor(secrets | read_secret_files(Repository(origin))),
+            redactor=redactor,
             log=Progress(on_progress, self.transcript),
         )
         # Agents often name the clone in a command, as in `cd /home/me/shop && pytest`.
@@ -89,12 +95,23 @@ class LocalCopy:
         if self.workspace.changed_meanwhile:
             paths = some_of(sorted(self.workspace.changed_meanwhile))
             warnings.append(f"changed in your clone during the check, and missing in some runs: {paths}")
+        for path in filter(_is_settings_file, self.installed.tops):  # the copy may lie here for long
+            file = self.workspace.area.root / path
+            if file.is_file():
+                with suppress(OSError):  # a test may have locked its folder, which then expires with the copy
+                    delete(file)
         self.workspace.close()
         return warnings
 
 
 def read_secret_files(clone: Repository) -> dict[str, str]:
-    """Return the secrets in a clone's ignored `.env` files, each with its source."""
-    settings = [path for path in list_ignored(clone) if posixpath.basename(path).startswith(".env")]
-    settings = [path for path in settings if (clone.folder / path).is_file()]
-    return secret_files.read(clone, copied=settings, commits=[], warnings=[])
+    """Return the secrets in the ignored `.env` files of a clone, or of a worktree and its clone, with their sources."""
+    settings = [path for path in filter(_is_settings_file, list_ignored(clone)) if (clone.folder / path).is_file()]
+    secrets = secret_files.read(clone, copied=settings, commits=[], warnings=[])
+    if clone.main_folder != clone.folder and (clone.main_folder / ".git").is_dir():
+        secrets |= read_secret_files(Repository(clone.main_folder))
+    return secrets
+
+
+def _is_settings_file(path: str) -> bool:
+    return posixpath.basename(path).startswith(".env")

@@ -8,7 +8,7 @@ from typing import Annotated
 from pydantic import BaseModel, ConfigDict, Field, RootModel
 
 from postroom.core import settings_loader
-from postroom.sandbox.redaction import Redactor, find_in_file
+from postroom.sandbox.redaction import redact_command
 
 Pattern = re.Pattern[str]
 
@@ -100,8 +100,7 @@ class Program(BaseModel):
             return question
         last = max(matches, key=lambda match: match.start())
         words = last[last.lastindex or 0].split()
-        secrets = find_in_file("command", "\n".join(words))  # other agents and notifications show the status
-        command = Redactor(secrets).text(" ".join(words))
+        command = redact_command(" ".join(words))  # other agents and notifications show the status
         if len(command) > LONGEST_COMMAND:
             command = f"{command[:LONGEST_COMMAND]}…"
         return f"{question} `{command}`"

@@ -33,6 +33,8 @@ class Leak(NamedTuple):
     """As in "a GitHub token in .env"."""
     report: str = ""
     """The output of the user's scanner, which is only for the agent."""
+    object_id: str = ""
+    """The file, folder or commit in which a value was found."""
 
 
 class _Samples:
@@ -81,18 +83,22 @@ class Search:
 
         matches: set[tuple[str, str]] = set()
         commits = []
+        object_ids: dict[str, str] = {}
         new_parts = objects.read_new(git, commit, published=published)
         for (id, kind, path), parts in groupby(new_parts, lambda part: (part.id, part.kind, part.path)):
             if kind == "commit":
                 commits.append(id)
             place = {"commit": "a commit message", "tree": "a file name"}.get(kind, path)
+            found: set[tuple[str, str]] = set()
             sampled: set[str] = set()
             for text in _texts(git, parts):
-                if len(matches) <= MAX_FOUND:
-                    matches |= {(value, f"{what} in {place}") for what, value in redactor.find(text)}
+                if len(matches) + len(found) <= MAX_FOUND:
+                    found |= {(value, f"{what} in {place}") for what, value in redactor.find(text)}
                     sampled |= samples.lines_in(text)
             for origin, lines in samples.copied_files(sampled):
-                matches |= {(line, f"the decrypted content of {origin} in {place}") for line in lines}
+                found |= {(line, f"the decrypted content of {origin} in {place}") for line in lines}
+            matches |= found
+            object_ids |= {redactor.text(what): id for what in {what for _, what in found}}
 
         new = _unpublished(git, {value for value, _ in matches if not is_placeholder(value)}, published)
         leaks = {what for value, what in matches if value in new}
@@ -100,7 +106,8 @@ class Search:
             leaks.add(f"more than {MAX_FOUND:,} possible secrets")
         leaks |= {f"{path} without its filter {name}" for path, name in filters.lost(reversed(commits)).items()}
         scanned = self._scan(git, commit, published) if self.scanner else []
-        return [Leak(what) for what in sorted(set(map(redactor.text, leaks)))] + scanned
+        descriptions = sorted(set(map(redactor.text, leaks)))
+        return [Leak(what, object_id=object_ids.get(what, "")) for what in descriptions] + scanned
 
     def _scan(self, git: Repository, commit: str, published: Sequence[str]) -> list[Leak]:
         """Start the scanner in an empty folder, where no file of the agent can configure it."""

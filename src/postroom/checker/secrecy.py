@@ -1,0 +1,49 @@
+"""Keep the user's secrets out of what a checker sends, logs and commits."""
+
+import logging
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from postroom.git.repository import Repository
+from postroom.git.uncommitted import Uncommitted, commit_work
+from postroom.runners.configuration.environment import Secrets
+from postroom.runners.workspaces.leaks import Search
+from postroom.sandbox.redaction import Redactor
+from postroom.standalone.local_copy import read_secret_files
+
+_IDENTIFIERS = {"agent", "base", "branch", "clone", "commit", "directory", "head", "kind", "repository", "verdict"}
+"""Fields that programs act on. They have to arrive whole, even if `.env` has a commit's id or the folder's name."""
+
+
+def redact_fields(value: Any, redactor: Redactor) -> Any:
+    """Return a request's body without secrets in its texts."""
+    match value:
+        case str():
+            return redactor.text(value)
+        case list() | tuple():
+            return [redact_fields(item, redactor) for item in value]
+        case dict():
+            return {key: item if key in _IDENTIFIERS else redact_fields(item, redactor) for key, item in value.items()}
+    return value
+
+
+class RedactingFormatter(logging.Formatter):
+    """Formats log records, with their tracebacks, without secrets."""
+
+    def __init__(self, secrets: Mapping[str, str]) -> None:
+        super().__init__()
+        self._redactor = Redactor(secrets)
+
+    def format(self, record: logging.LogRecord) -> str:
+        return self._redactor.text(super().format(record))
+
+
+def commit_without_secrets(git: Repository, *, head: str, base: str) -> Uncommitted:
+    """Commit a folder's uncommitted work, except for the files that a runner would not publish."""
+    return commit_work(git, head=head, base=base, private=(), find_secret_blobs=partial(_find_secret_blobs, git))
+
+
+def _find_secret_blobs(git: Repository, commit: str, parents: list[str]) -> set[str]:
+    search = Search(secrets=Secrets().environment({}).secrets | read_secret_files(git))
+    return {leak.object_id for leak in search.find(git, commit, published=parents)}
