@@ -2,7 +2,9 @@
 
 import os
 import shlex
+import stat
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
 from postroom.errors import Conflict
@@ -27,6 +29,7 @@ def provide_worktree(clone: Repository, name: str, *, say: Callable[[str], None]
             worktree = Repository(folder or usual_folder)
             if folder is None:
                 _add_worktree(clone, branch, worktree)
+        _restrict_access(worktree.folder, like=clone.folder)
         if _own_git_dir(worktree).joinpath(_UNFINISHED).exists():
             _copy_environment(clone, worktree, say)
     except GitError as error:
@@ -55,17 +58,41 @@ def _add_worktree(clone: Repository, branch: str, worktree: Repository) -> None:
     if os.path.lexists(folder):
         hint = "move it away, or choose another --name"
         raise Conflict(f"{folder} exists, and is no worktree of {clone.main_folder}", hint=hint)
-    if clone.resolve(f"refs/heads/{branch}"):
-        clone("worktree", "add", "--force", folder, branch)  # git still lists a folder that was deleted by hand
-    else:
-        clone("worktree", "add", "--force", "-b", branch, folder, "HEAD")
+    arguments = [folder, branch] if clone.resolve(f"refs/heads/{branch}") else ["-b", branch, folder, "HEAD"]
+    try:
+        os.mkdir(folder, stat.S_IMODE(clone.folder.stat().st_mode) | stat.S_IRWXU)  # before it has any file
+    except OSError as error:
+        raise Conflict(f"the worktree {folder} cannot be made: {error.strerror}") from None
+    try:
+        clone("worktree", "add", "--force", *arguments)  # git still lists a folder that was deleted by hand
+    except GitError:
+        with suppress(OSError):  # git may have removed it
+            os.rmdir(folder)
+        raise
     _own_git_dir(worktree).joinpath(_UNFINISHED).touch()
+
+
+def _restrict_access(folder: Path, *, like: Path) -> None:
+    """Take from other users the rights to a folder that they lack for its original."""
+    with suppress(FileNotFoundError, PermissionError):  # another branch lacks the original, or the folder is not ours
+        original = like.stat()
+        status = folder.stat()
+        allowed = original.st_mode
+        if status.st_gid != original.st_gid:  # to the original, the members of this group are others
+            allowed &= ~stat.S_IRWXG | (allowed & stat.S_IRWXO) << 3
+        denied = (stat.S_IRWXG | stat.S_IRWXO) & ~allowed
+        if status.st_mode & denied:
+            folder.chmod(stat.S_IMODE(status.st_mode) & ~denied)
 
 
 def _copy_environment(clone: Repository, worktree: Repository, say: Callable[[str], None]) -> None:
     installed = list_installed(clone, clone, clone.resolve("HEAD"))
     for path in list_ignored(worktree):  # what an interrupted copy has left
         delete(worktree.folder / path)
+    for folder in sorted(installed.versions):
+        (worktree.folder / folder).mkdir(parents=True, exist_ok=True)
+        for origin in {clone.folder, installed.origin}:
+            _restrict_access(worktree.folder / folder, like=origin / folder)
     copy_installed(installed, Relocation({clone.folder, installed.origin}, worktree.folder), worktree.folder)
     _own_git_dir(worktree).joinpath(_UNFINISHED).unlink()
     if installed.left_out:

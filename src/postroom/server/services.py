@@ -30,6 +30,7 @@ from postroom.core.machine import machine_id
 from postroom.core.settings import Settings
 from postroom.core.tool_loading import ToolLoading
 from postroom.errors import Unavailable
+from postroom.git import local_copies
 from postroom.issues.destinations import fetching
 from postroom.issues.ledger.service import Board
 from postroom.issues.ledger.store import Ledger
@@ -210,6 +211,7 @@ class Services(CoreServices):
                 "rechecks": self.rechecks.run,
                 "proofs": partial(self.runners.reprover.run, credentials),
                 "broken bases": partial(self.runners.base_pauses.watch, credentials),
+                "local copies": partial(local_copies.expire_regularly, self.settings.data),
                 "polling": self.polling.run,
                 "outbox": OutboxWorker(self.outbox, lambda: self.sources.all).run,
                 "problem notifications": ProblemWatcher(self.notifications, self.monitor).run,

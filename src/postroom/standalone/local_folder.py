@@ -1,21 +1,17 @@
 """Where a local check keeps its copy of a clone. That may hold secrets, so only the user can read it."""
 
-import os
-import stat
 import tempfile
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 
 from postroom.core.repository import repository_name
-from postroom.git import places
-from postroom.git.files import delete, locked, take_turn
+from postroom.git import local_copies, places
+from postroom.git.files import take_turn
 from postroom.standalone.model import CannotCheck
 from postroom.verify.execution.executor import FULL_DISK
 from postroom.verify.results import digest
 
-KEEP_S = 7 * 86_400
 _LOCKS = ".locks"
 
 
@@ -32,10 +28,10 @@ def lock_local_folder(data: Path, clone: Path, *, while_waiting: Callable[[], No
         except OSError as error:
             if not any(message in str(error) for message in FULL_DISK):
                 raise
-            _empty(folder)
+            local_copies.empty(folder)
             hint = "free some space there, or move large ignored files out of the clone"
             raise CannotCheck(f"the disk is full, so the copy in {folder} was removed", hint=hint) from None
-    _empty_unused(root)
+    local_copies.expire(data)
 
 
 @contextmanager
@@ -62,30 +58,16 @@ def take_turn_to_test(
 def _choose_root(data: Path, clone: Path) -> Path:
     """An agent's sandbox lets it write only to its workspace and to the temporary folder."""
     with suppress(OSError):
-        root = places.choose(data, "checks").resolve() / "_local"
+        root = places.choose(data, "checks").resolve() / local_copies.FOLDER
         if not root.is_relative_to(clone):
             data.mkdir(0o700, parents=True, exist_ok=True)
             root.mkdir(0o700, parents=True, exist_ok=True)
             tempfile.TemporaryFile(dir=root).close()
             return root
-    root = Path(tempfile.gettempdir()).resolve() / f"postroom-local-{os.getuid()}"
+    root = local_copies.temporary_root()
     if root.is_relative_to(clone):
         raise CannotCheck(f"there is no writable folder outside {clone}", hint="set TMPDIR to one")
     root.mkdir(0o700, exist_ok=True)
-    status = root.lstat()
-    if status.st_uid != os.getuid() or status.st_mode != stat.S_IFDIR | 0o700:
+    if not local_copies.is_private(root):
         raise CannotCheck(f"{root} is not your own private folder", hint="remove it, or set TMPDIR")
     return root
-
-
-def _empty_unused(root: Path) -> None:
-    """The folders themselves stay, since a call may be waiting for the lock on one."""
-    for folder in root.glob("[!.]*"):
-        with suppress(OSError), locked(folder, timeout_s=0):
-            if folder.stat().st_mtime < time.time() - KEEP_S:
-                _empty(folder)
-
-
-def _empty(folder: Path) -> None:
-    for entry in folder.iterdir():
-        delete(entry)

@@ -180,7 +180,7 @@ class Workspace:
         copy = check_copy_paths(self.source.folder, self._copy)
         self._personal = [path for path in personal if not any(map(Path(path).is_relative_to, copy))]
         copy += self._personal
-        self.folder.parent.mkdir(parents=True, exist_ok=True)
+        self.folder.parent.mkdir(0o700, parents=True, exist_ok=True)  # a link may lead out of the data folder
         with locked(self.folder.parent):
             self.idle_file.unlink(missing_ok=True)
         warnings, leftover = self._removal.clear(reuse=self._reuse and is_quarantined == self.quarantine.exists())
