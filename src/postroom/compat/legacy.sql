@@ -51,7 +51,7 @@ where id {in ids};
 -- name: keep_results
 update todos set result = rows.result
 from {rows: id text, lease_id text, result json}
-where todos.id = rows.id and todos.lease_id = rows.lease_id and state in ('pending', 'claimed');
+where todos.id = rows.id and todos.lease_id = rows.lease_id and state in ('pending', 'claimed') and {todos.is_allowed};
 
 -- name: update_todo
 -- Unlike `todos.update`, this can also clear the payload and reschedule. A blocked todo cannot be rescheduled.

@@ -68,7 +68,7 @@ def list_calls(app: FastAPI, tools: Sequence[Tool], known: dict[str, Any]) -> It
             query = {
                 each["name"]: fill(each["schema"], known, schemas, whole, each["name"])
                 for each in operation.get("parameters", ())
-                if each["in"] == "query" and (whole or each["required"])
+                if each["in"] == "query" and (whole or each["required"]) and known.get(each["name"], "") is not None
             }
             path = re.sub(r"{(\w+)[^}]*}", lambda found: str(known[found[1]]), route.path)
             path += "/style.css" if isinstance(route, Mount) else f"?{urlencode(query or {'code': 'x'}, True)}"

@@ -4,6 +4,12 @@
 select * from agents
 where name = :name;
 
+-- fragment: last_checked
+-- The todo of an agent's last completion that was checked.
+todos as done where done.owner = agents.name and done.id = (
+  select todo_id from checks where checks.agent = agents.name and checks.kind = 'completion' order by checks.id desc limit 1
+);
+
 -- name: list
 -- Without names that nobody has used yet, and without a person who only looks. Whose place has closed has gone at once.
 -- So has an agent whose program was its only place, which has the address '{}'.
@@ -12,9 +18,7 @@ select agents.*,
                 and (endpoint_id is not null or (adapter is null and address is distinct from '{}')), false),
        todos.id, case when todos.id is not null and (status = 'is idle' or {checks.is_awaited}) then {holders.awaits} end,
        (select min(command) from {checks.current} where agent_ids.agent = agents.name),
-       (select done.work from todos as done where done.owner = agents.name and done.id = (
-         select todo_id from checks where checks.agent = agents.name and checks.kind = 'completion' order by checks.id desc limit 1
-       ))
+       (select done.work from {agents.last_checked}), todos.queue, (select done.queue from {agents.last_checked})
 from agents
 left join todos on {holders.is_last_claim}
 where endpoint_id is not null or (token is not null and name <> 'admin')

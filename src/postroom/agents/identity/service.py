@@ -244,7 +244,7 @@ class Agents:
 
     async def list_agents(self, caller: Caller) -> list[AgentView]:
         """Return all agents, and what they listen to."""
-        agents = await self.store.all(ALIVE_MS)
+        agents = await self.store.all(ALIVE_MS, caller.may_use)
         subscriptions = await self.store.subscriptions()
         awaited = {wait.sender: wait.recipient for wait in await self.store.reply_waits()}
         running = {name for id, name, is_idle in await self.store.processes() if not _has_ended(id, is_idle)}

@@ -1,6 +1,6 @@
 """The statements of `agents.sql` as methods: plain values in, models out."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, ReplyWait, local_reach
@@ -20,13 +20,22 @@ class AgentStore:
         rows = await self.db.run("agents.get", name=name)
         return Agent(*rows[0]) if rows else None
 
-    async def all(self, alive_ms: int) -> list[AgentView]:
-        """Return all agents by name, without what they listen to. Who was seen in this time is alive."""
+    async def all(self, alive_ms: int, may_use: Callable[[str], bool]) -> list[AgentView]:
+        """Return all agents by name, without what they listen to. Who was seen in this time is alive.
+
+        An agent's todo and its last checked work are left out unless their queues may be used.
+        """
         rows = await self.db.run("agents.list", alive_ms=alive_ms)
-        return [
-            AgentView(*(*agent, bool(alive), todo, awaits, check, Work.load(work)))
-            for *agent, alive, todo, awaits, check, work in rows
-        ]
+        agents = []
+        for *columns, alive, todo, awaits, check, work, todo_queue, work_queue in rows:
+            agent = AgentView(*(*columns, bool(alive), None, None, check))
+            if todo and may_use(todo_queue):
+                agent.todo = todo
+                agent.awaits = awaits
+            if work and may_use(work_queue):
+                agent.work = Work.load(work)
+            agents.append(agent)
+        return agents
 
     async def by_ids(self, ids: Collection[str]) -> dict[str, Agent]:
         """Return the agents that are known by these ids."""

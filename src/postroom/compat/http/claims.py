@@ -16,6 +16,7 @@ from postroom.compat.http.todos import TodoConflict, add_todo, explain_conflict,
 from postroom.core.fields import CleanJson, Id, Key, Note, QueueName
 from postroom.errors import Conflict, NotFound, PostroomError
 from postroom.queue.todos import model, requests
+from postroom.queue.todos.store import guard
 
 DEFAULT_LEASE_S = 300
 
@@ -138,7 +139,7 @@ async def _finish(call: Call, items: Sequence[Item]) -> list[PostroomError | boo
     ended = {tuple(row) for row in await call.query("ended_leases", ids=[item.id for item in items])}
     results = [vars(item) for item in items if item.verb == "fail" and item.result is not None]
     if results and not call.caller.run:
-        await call.query("keep_results", rows=results)
+        await call.query("keep_results", rows=results, **guard(call.state.queues.allowed_names(call.caller)))
     outcomes = [
         requests.Outcome(
             id=item.id,

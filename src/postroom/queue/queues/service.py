@@ -32,6 +32,10 @@ class Queues:
         """Return the queues that the caller may use."""
         return [queue for queue in self.known.values() if caller.may_use(queue.name) and not queue.removed]
 
+    def allowed_names(self, caller: Caller) -> frozenset[str] | None:
+        """Return the names of the caller's queues, as far as they are known, or None if it may use all."""
+        return None if caller.queues is None else frozenset(filter(caller.may_use, self.known))
+
     def has_limit(self, name: str) -> bool:
         """Return whether the queue has a concurrency limit."""
         return name in self.known and self.known[name].max_running is not None

@@ -1,10 +1,11 @@
-"""The start and the end of attempts. Callers have checked who may use which queue."""
+"""The start and the end of attempts. Callers say which queues may be used."""
 
 import asyncio
 import time
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache, partial
 
 from postroom.core.db import Batch, Row, Transaction, UniqueViolation
 from postroom.core.streams import Stream, current_delivery
@@ -14,7 +15,7 @@ from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Claim, Lease, Outcome
-from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.store import Allowed, TodoStore
 from postroom.queue.todos.transitions import TodoTransaction, Transition, Transitions
 
 UNDO_LIMIT_S = 600
@@ -38,7 +39,8 @@ class Claims:
         self.store = store
         self.transitions = transitions
         self.claim_single = Batch(self._claim_singles, most=100)
-        self.complete_single = Batch(self._complete_singles)
+        self._single_completions = lru_cache(lambda allowed: Batch(partial(self._complete_singles, allowed)))
+        """Callers with the same queues share a statement."""
 
     async def take(self, queues: Sequence[str], owner: str, wanted: Claim) -> list[Todo]:
         """Claim without waiting. Todos that wait for approval come last, and only to claimers that accept them."""
@@ -123,15 +125,15 @@ class Claims:
             give_back()
             raise
 
-    async def renew(self, leases: Sequence[Lease]) -> set[str]:
+    async def renew(self, leases: Sequence[Lease], allowed: Allowed = None) -> set[str]:
         """Renew leases, and return the ids of the todos that are still held."""
-        return await self.store.heartbeat(leases)
+        return await self.store.heartbeat(leases, allowed)
 
-    async def end(self, outcomes: Sequence[Outcome]) -> set[str]:
+    async def end(self, outcomes: Sequence[Outcome], allowed: Allowed = None) -> set[str]:
         """Record at most one outcome a todo, and return the ids of the todos that were still held."""
         if len(outcomes) == 1 and outcomes[0].outcome == "done":
-            return await self.complete_single(outcomes[0])
-        return await self._end(outcomes)
+            return await self._single_completions(allowed)(outcomes[0])
+        return await self._end(outcomes, allowed)
 
     async def _claim_singles(self, singles: Sequence[_Single]) -> list[list[Todo] | Exception]:
         """Serve concurrent claims on the same queues with one statement."""
@@ -151,13 +153,13 @@ class Claims:
         await asyncio.gather(*map(serve, groups.values()))
         return [answers[single] for single in singles]
 
-    async def _complete_singles(self, outcomes: Sequence[Outcome]) -> list[set[str]]:
+    async def _complete_singles(self, allowed: Allowed, outcomes: Sequence[Outcome]) -> list[set[str]]:
         """Record concurrent completions with one statement. Further ones for the same todo follow one by one."""
         first = {outcome.id: outcome for outcome in reversed(outcomes)}
-        ended = await self._end(first.values())
-        return [ended & {each.id} if first[each.id] is each else await self._end([each]) for each in outcomes]
+        ended = await self._end(first.values(), allowed)
+        return [ended & {each.id} if first[each.id] is each else await self._end([each], allowed) for each in outcomes]
 
-    async def _end(self, outcomes: Collection[Outcome]) -> set[str]:
+    async def _end(self, outcomes: Collection[Outcome], allowed: Allowed) -> set[str]:
         done, failed, released, asked = (
             [outcome for outcome in outcomes if outcome.outcome == kind]
             for kind in ("done", "failed", "released", "asked")
@@ -165,9 +167,11 @@ class Claims:
 
         async def end(tx: Transaction) -> list[Row]:
             store = TodoStore(tx)
-            return await store.fail(failed) + await store.release(released) + await store.ask(asked)
+            changed = await store.fail(failed, allowed)
+            changed += await store.release(released, allowed)
+            return changed + await store.ask(asked, allowed)
 
-        completed = await self._complete(done) if done else []
+        completed = await self._complete(done, allowed) if done else []
         metrics.completed((queue, took_ms) for _, queue, _, _, took_ms, _ in completed)
         changed = [row[:4] for row in completed]
         if failed or released or asked:
@@ -196,12 +200,12 @@ class Claims:
             for todo in todos
         ]
 
-    async def _complete(self, outcomes: Sequence[Outcome]) -> list[Row]:
+    async def _complete(self, outcomes: Sequence[Outcome], allowed: Allowed) -> list[Row]:
         """One statement takes the todos that have neither observers nor dependents, and a transaction the rest."""
         observed = self.transitions.observed_queues("done")
-        completed = (
-            [] if observed is None else await self.store.complete(outcomes, skip_queues=observed, skip_linked=True)
-        )
+        completed = []
+        if observed is not None:
+            completed = await self.store.complete(outcomes, skip_queues=observed, skip_linked=True, allowed=allowed)
         if len(completed) < len(outcomes):
-            completed += await self.transitions.apply(lambda tx: TodoStore(tx).complete(outcomes))
+            completed += await self.transitions.apply(lambda tx: TodoStore(tx).complete(outcomes, allowed=allowed))
         return completed

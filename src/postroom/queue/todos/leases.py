@@ -13,13 +13,15 @@ from postroom.core.inline import Turns
 from postroom.core.streams import Stream
 from postroom.core.work import Checkout, Work
 from postroom.errors import Conflict, NotFound, PostroomError
+from postroom.queue.queues.service import Queues
 from postroom.queue.todos.access import choose, describe_state
 from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.claims import Claims
+from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.reader import Reading, TodoReader
 from postroom.queue.todos.requests import Completion, Lease, Outcome
-from postroom.queue.todos.store import TodoStore
+from postroom.queue.todos.store import Allowed, TodoStore
 
 HeldT = TypeVar("HeldT", Lease, Outcome)
 Refusals = list[PostroomError | None]
@@ -31,7 +33,8 @@ WHOLE_ID_LENGTH = len(new_id("td"))
 class Leases:
     """Applies heartbeats and outcomes, and explains each one that is refused."""
 
-    def __init__(self, store: TodoStore, reader: TodoReader, claims: Claims, chunks: Chunks) -> None:
+    def __init__(self, store: TodoStore, reader: TodoReader, claims: Claims, chunks: Chunks, queues: Queues) -> None:
+        self._queues = queues
         self._store = store
         self._reader = reader
         self._claims = claims
@@ -74,11 +77,15 @@ class Leases:
         to_read = [each.id if isinstance(each, Reading) else None for each in answers]
         return self._chunks.stream(answers, to_read, lambda chunk: self._read_all(caller, chunk))
 
-    async def _end(self, caller: Caller, outcomes: Sequence[Outcome]) -> set[str]:
-        taken = await self._claims.end(outcomes)
+    async def _end(self, caller: Caller, outcomes: Sequence[Outcome], allowed: Allowed) -> set[str]:
+        taken = await self._claims.end(outcomes, allowed)
         if self.propose and len(taken) < len(outcomes):
-            for outcome in outcomes:
-                if outcome.id not in taken and outcome.outcome == "done" and await self.propose(caller, outcome):
+            held_back = [outcome for outcome in outcomes if outcome.id not in taken and outcome.outcome == "done"]
+            if held_back and allowed is not None:
+                queues = await Dependencies(self._store.db).queues_of([outcome.id for outcome in held_back])
+                held_back = [outcome for outcome in held_back if queues.get(outcome.id) in allowed]
+            for outcome in held_back:
+                if await self.propose(caller, outcome):
                     taken.add(outcome.id)
         return taken
 
@@ -105,7 +112,10 @@ class Leases:
             return error
 
     async def _apply(
-        self, caller: Caller, items: Sequence[HeldT], change: Callable[[list[HeldT]], Awaitable[Collection[str]]]
+        self,
+        caller: Caller,
+        items: Sequence[HeldT],
+        change: Callable[[list[HeldT], Allowed], Awaitable[Collection[str]]],
     ) -> Refusals:
         """Apply one item to each todo: the first with its current lease. A worker may also send an expired one."""
         chosen: dict[str, HeldT] = {}
@@ -114,10 +124,17 @@ class Leases:
             current = await self._store.leases(contested)
             chosen |= {item.id: item for item in reversed(items) if current.get(item.id) == item.lease_id}
 
+        allowed = self._queues.allowed_names(caller)
+
         async def send(some: Sequence[HeldT]) -> list[str]:
-            return list(await change(list(some)))
+            return list(await change(list(some), allowed))
 
         changed = set(await split_at_locks(send, list(chosen.values())))
+        if allowed is not None and len(changed) < len(chosen):
+            await self._queues.refresh()  # another daemon may have just added one of the caller's queues
+            if self._queues.allowed_names(caller) != allowed:
+                allowed = self._queues.allowed_names(caller)
+                changed.update(await split_at_locks(send, [item for item in chosen.values() if item.id not in changed]))
         return [
             None if item.id in changed and _repeats(item, chosen[item.id]) else await self._refusal(caller, item)
             for item in items

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from postroom.core.auth.model import Caller
 from postroom.core.db import Database, Row
 from postroom.core.db.lookup import Lookup
 from postroom.queue.todos.dependencies import Dependencies
@@ -46,9 +47,9 @@ class TodoReader:
             rows = [row for (match,) in matches for row in await self.by_id(match)]
         return [todo for row in rows for todo in await self.finish_read(_begin(row), agent)]
 
-    async def held(self, owner: str) -> list[Held]:
+    async def held(self, caller: Caller) -> list[Held]:
         """Return the oldest 20 todos that an agent has to finish or to release."""
-        return [Held(*row[1:]) for row in await self.by_owner(owner)]
+        return [Held(*row) for _, queue, *row in await self.by_owner(caller.name) if caller.may_use(queue)]
 
     async def has_claim(self, owner: str, claim_key: str) -> bool:
         """Return whether the owner still holds a todo that it claimed with this key."""

@@ -50,7 +50,7 @@ class Todos:
         self.create_one = Batch(self._create_singles)
         self.retention = Retention(db, self.queues)
         self.reader = TodoReader(db)
-        self.leases = Leases(self.store, self.reader, self.claims, self.chunks)
+        self.leases = Leases(self.store, self.reader, self.claims, self.chunks, self.queues)
         self.after_claim: Callable[[Caller, Sequence[Todo]], Awaitable[None]] | None = None
         """Set by the checks. It is awaited before the caller gets its todos."""
         self.await_verdict: Callable[[Caller, str], Awaitable[Todo]] | None = None
@@ -150,8 +150,11 @@ class Todos:
         for name in wanted.queues:
             check_queue(caller, name)
         key, owner = wanted.claim_key, caller.name
-        if key and await self.reader.has_claim(owner, key) and (held := await self.store.repeat_claim(key, owner)):
-            return self.claims.stream(held, wanted, caller.repository)
+        if key and await self.reader.has_claim(owner, key):
+            if caller.queues is not None:
+                await self.queues.refresh()  # the first claim may have gone to another daemon
+            if held := await self.store.repeat_claim(key, owner, self.queues.allowed_names(caller)):
+                return self.claims.stream(held, wanted, caller.repository)
 
         async def claim() -> list[Todo]:
             names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
@@ -167,7 +170,7 @@ class Todos:
 
     async def held(self, caller: Caller) -> list[Held]:
         """Return what the caller has still to finish or to release."""
-        return await self.reader.held(caller.name)
+        return await self.reader.held(caller)
 
     async def held_without_waits(self, caller: Caller) -> list[Held]:
         """Return what the caller holds, apart from the todos that wait for their check or for its steps."""

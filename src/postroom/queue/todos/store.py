@@ -20,6 +20,8 @@ from postroom.queue.todos.requests import Changes, Claim, Completion, Draft, Lea
 
 CONTENTION_S = 1.0
 """How long a claim is repeated while all claimable todos are locked by other transactions."""
+Allowed = frozenset[str] | None
+"""The only queues in which a statement may change todos, or None for all."""
 
 
 class TodoStore:
@@ -177,10 +179,11 @@ class TodoStore:
         )
         return Todo(*rows[0]) if rows else None
 
-    async def repeat_claim(self, claim_key: str, owner: str) -> list[Todo]:
+    async def repeat_claim(self, claim_key: str, owner: str, allowed: Allowed = None) -> list[Todo]:
         """Return what the owner still holds of its claim with this key."""
         async with self.repeating.take():
-            return [Todo(*row) for row in await self.db.run("todos.repeat_claim", claim_key=claim_key, owner=owner)]
+            rows = await self.db.run("todos.repeat_claim", claim_key=claim_key, owner=owner, **guard(allowed))
+            return [Todo(*row) for row in rows]
 
     async def undo_claim(self, ids: Sequence[str], lease_id: str | None) -> list[Row]:
         """Give back the todos of one claim, unless it has been repeated meanwhile."""
@@ -196,9 +199,10 @@ class TodoStore:
         """Return the current lease of each todo."""
         return dict(await self.db.run("todos.leases", ids=ids))
 
-    async def heartbeat(self, leases: Sequence[Lease]) -> set[str]:
+    async def heartbeat(self, leases: Sequence[Lease], allowed: Allowed = None) -> set[str]:
         """Prolong leases, and return the ids of the todos that are still the caller's."""
-        return {id for (id,) in await self.db.run("todos.heartbeat", rows=[vars(lease) for lease in leases])}
+        rows = [vars(lease) for lease in leases]
+        return {id for (id,) in await self.db.run("todos.heartbeat", rows=rows, **guard(allowed))}
 
     async def complete(
         self,
@@ -207,6 +211,7 @@ class TodoStore:
         *,
         skip_linked: bool = False,
         has_verdict: bool = False,
+        allowed: Allowed = None,
     ) -> list[Row]:
         """Finish todos, and return those that were still the caller's, each with its duration in ms and its subject."""
         rows = [{"id": each.id, "lease_id": each.lease_id, "result": each.result} for each in outcomes]
@@ -214,21 +219,27 @@ class TodoStore:
             if type(outcome) is Completion:  # isinstance is slow for pydantic's models
                 row["work"] = outcome.work.dump()
         return await self.db.run(
-            "todos.complete", rows=rows, skip_queues=skip_queues, skip_linked=skip_linked, has_verdict=has_verdict
+            "todos.complete",
+            rows=rows,
+            skip_queues=skip_queues,
+            skip_linked=skip_linked,
+            has_verdict=has_verdict,
+            **guard(allowed),
         )
 
-    async def fail(self, outcomes: Sequence[Outcome]) -> list[Row]:
+    async def fail(self, outcomes: Sequence[Outcome], allowed: Allowed = None) -> list[Row]:
         """Let todos wait for another attempt, or make them dead letters."""
         rows = [{**vars(outcome), "jitter": random.uniform(1, 1.1)} for outcome in outcomes]
-        return await self._record("todos.fail", rows)
+        return await self._record("todos.fail", rows, allowed)
 
-    async def release(self, outcomes: Sequence[Outcome]) -> list[Row]:
+    async def release(self, outcomes: Sequence[Outcome], allowed: Allowed = None) -> list[Row]:
         """Give todos back as if they had not been claimed."""
-        return await self._record("todos.release", [vars(outcome) for outcome in outcomes])
+        return await self._record("todos.release", [vars(outcome) for outcome in outcomes], allowed)
 
-    async def ask(self, outcomes: Sequence[Outcome]) -> list[Row]:
+    async def ask(self, outcomes: Sequence[Outcome], allowed: Allowed = None) -> list[Row]:
         """Release todos, and block each until the question in its note is answered."""
-        changed = await self._record("todos.release", [{**vars(each), "outcome": "released"} for each in outcomes])
+        rows = [{**vars(each), "outcome": "released"} for each in outcomes]
+        changed = await self._record("todos.release", rows, allowed)
         if ids := {id for id, *_ in changed}:
             await self.db.run("blocking.ask", ids=ids)
             await self.db.run("blocking.add_questions", rows=[vars(each) for each in outcomes if each.id in ids])
@@ -339,11 +350,11 @@ class TodoStore:
         await Dependencies(self.db).add_predecessors(blocked, with_results=False)
         return [todos[id] for id in ids if id in todos]
 
-    async def _record(self, statement: str, outcomes: Sequence[dict[str, Any]]) -> list[Row]:
+    async def _record(self, statement: str, outcomes: Sequence[dict[str, Any]], allowed: Allowed) -> list[Row]:
         """End attempts, and keep what the next ones should know."""
         if not outcomes:
             return []
-        changed = await self.db.run(statement, rows=outcomes)
+        changed = await self.db.run(statement, rows=outcomes, **guard(allowed))
         ended = {id for id, *_ in changed}
         await self.db.run("todos.record", rows=[outcome for outcome in outcomes if outcome["id"] in ended])
         return changed
@@ -357,6 +368,11 @@ class TodoStore:
         if ended:
             await self.db.run("todos.record", rows=ended)
         return [row[:4] for row in rows]
+
+
+def guard(allowed: Allowed) -> dict[str, Any]:
+    """Return the values for the fragment `todos.is_allowed`."""
+    return {"allows_all": allowed is None, "allowed": allowed or ()}
 
 
 def _check_repeated(todo: Todo, row: dict[str, Any]) -> None:
