@@ -87,10 +87,12 @@ class Plans:
 
     async def find(self, caller: Caller, wanted: PlanFilter) -> PlanPage:
         """List plans without their steps."""
-        found = await self.store.plans("list", cursor=wanted.cursor, limit=wanted.limit)
-        plans = [
-            await self.store.summarize(each, trusted_only=caller.trusted_only) for each in found if _sees(caller, each)
-        ]
+        found: list[StoredPlan] = []
+        cursor = wanted.cursor
+        while len(found) < wanted.limit and (page := await self.store.plans("list", cursor=cursor, limit=wanted.limit)):
+            found += [plan for plan in page if _sees(caller, plan)][: wanted.limit - len(found)]
+            cursor = page[-1].id
+        plans = [await self.store.summarize(plan, trusted_only=caller.trusted_only) for plan in found]
         return PlanPage(plans=plans, next_cursor=found[-1].id if len(found) == wanted.limit else None)
 
     async def cancel(self, caller: Caller, id: str) -> Plan:
