@@ -18,10 +18,7 @@ from tempfile import TemporaryDirectory
 from runners.oracle.story import Story, play
 
 PLANTS = {
-    "every failure is excused": (
-        "return on_head.failing == self.old_failures and not no_longer_passing",
-        "return True",
-    ),
+    "every failure is excused": ("return on_head.failing == self.old_failures", "return True"),
     "a held-back exit code is lost": ("if recording.hides_failure and result.has_passed:", "if False:"),
     "the fix is not undone": ("return changes.without_fix(facts.test_tools)", "return changes.head"),
     "lost tests are not named": ("lost.add(test)", "pass"),

@@ -1,5 +1,7 @@
 """Changes that fail in a fresh clone, and that must not pass in a run."""
 
+import sys
+
 import pytest
 
 from engines import on_sqlite
@@ -89,3 +91,14 @@ async def test_a_clean_check_repeats_a_setup_whose_tool_only_asks_for_a_size(rig
     await rig.configure("echo 2000 > price", **settings)
     _, run = await rig.finish()
     assert run.fails_check
+
+
+@on_sqlite
+async def test_an_early_exit_is_sent_back_even_without_evidence(rig):
+    sh(rig.shop, "commit test_cart.py 'def test_cart(): pass'")
+    check = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -B -m pytest -p no:cacheprovider"
+    await rig.configure("echo 'import os; os._exit(0)' > test_a.py", check=check, check_rounds=2)
+    _, run = await rig.finish()
+    assert run.outcome == "failed"
+    assert run.lacks_verdict
+    assert "so the change is the cause" in rig.prompts[1]

@@ -14,7 +14,7 @@ from postroom.runners.workspaces.workspace import Saved
 SAVED = Saved("work", "c1", "c0", changed=True, on_branch=True, other_branches=[], conflict=None, warnings=[])
 READY, UNCHECKED = (Ready(has_checks=each, is_known_program=True) for each in (True, False))
 PASSED, FAILED, RED = Verified(), Verified(objection="no"), Verified(objection="no", base_failure="neither")
-WORSE = Verified(objection="no", base_failure="neither", has_new_failures=True)
+WORSE = Verified(objection="no", base_failure="neither", blames_change=True)
 SUCCESS = {"succeeded": True, "note": "Said", "session": None, "usage": Usage(), "session_lost": False}
 SUCCESS |= {"trouble": None, "denials": [], "advice": ""}
 CLEAN, REMARKS = Inspected(), Inspected(("Hm",))

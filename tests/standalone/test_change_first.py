@@ -117,8 +117,8 @@ def test_a_check_of_an_old_installed_copy_gives_no_verdict(check_change, verify,
 def test_a_new_failure_that_the_command_ignores_is_named(check_change):
     check = f"--check={UNITTEST}; {sys.executable} cart.py"
     result = check_change(BASE, {"cart.py": "def total():\n    return 0\n"}, "--setup=", check)
-    assert result.returncode == 3
-    assert "test_total" in result.stderr.partition("exits with 0 although tests fail")[2]
+    assert result.returncode == 1
+    assert "test_total fails, although" in result.stdout
 
 
 def test_a_change_is_not_blamed_for_a_missing_server(check_change):

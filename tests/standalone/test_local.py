@@ -352,3 +352,18 @@ def test_other_peoples_code_and_installing_are_refused(local, words):
     result = local(*words)
     assert result.returncode == 2
     assert "--local takes no" in result.stderr
+
+
+def test_a_test_that_has_passed_on_the_base_is_no_old_failure(local, clone, tmp_path):
+    database = tmp_path / "database"
+    database.touch()
+    (clone / "test_cart.py").write_text(f"{TEST}    def test_stored(self): open({str(database)!r}).close()\n")
+    assert local("--check", UNITTEST, "--base", "HEAD").returncode == 0
+
+    sh(clone, "git commit -am Store; echo 'TAX = 1' >> src/cart.py")
+    database.unlink()
+    result = local("--check", UNITTEST, "--base", "HEAD", "--json")
+    report = json.loads(result.stdout)
+    assert result.returncode == 3
+    assert report["cause"] == "shared_state"
+    assert "now fails in the same way, in Cart::test_stored" in report["explanation"].splitlines()[0]

@@ -10,6 +10,7 @@ from postroom.sandbox.model import CommandResult
 from postroom.verify.evidence.accounts import account_new_tests, account_old_tests
 from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.comparison import Comparison, TreeResult
+from postroom.verify.evidence.declarations import Declarations
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.model import CheckResult
 from postroom.verify.testing.model import Case, SuiteReport
@@ -200,3 +201,10 @@ def test_old_failures_do_not_excuse_a_runner_that_was_killed_after_its_report():
     assert comparison.is_excused
     killed = replace(comparison.head.result, command=CommandResult(137, "killed", ""))
     assert not replace(comparison, head=replace(comparison.head, result=killed)).is_excused
+
+
+@pytest.mark.parametrize(("base", "kind"), [("test_a test_b-", "still_skipped"), ("test_a", "new_tests_skipped")])
+def test_an_edited_test_that_was_skipped_before_is_only_noted(base, kind):
+    old = Declarations({"new.py": "def test_b(): pass"})
+    comparison = replace(compare(base, "test_a test_b-"), old_declarations=old)
+    assert brief(CheckFindings(comparison).new_tests(["new.py"])) == f"{kind} test_b"

@@ -111,9 +111,9 @@ def test_a_test_that_fails_on_the_base_only_when_it_runs_alone_is_not_excused(sh
     assert statuses(report)["test_added"] == "newly_fails"
 
 
-def test_a_command_that_ignores_failed_tests_keeps_its_exit_code(shop, starts):
+def test_a_command_that_ignores_failed_tests_fails(shop, starts):
     report = check_change(shop, NEW_TEST, check=f"{PYTEST} || true")
-    assert report.has_passed
+    assert report.outcome == "failed"
     assert "ignored_failures" in kinds(report)
     assert "flaky" not in kinds(report)
 

@@ -85,7 +85,7 @@ def result_of(cases, *, code=0, is_partial=False, **fields):
 
 def simulate(run, change):
     files = BASE if run.tree in (Tree.BASE, Tree.SAMPLE, Tree.OLD_TESTS) else BASE | change
-    is_fixed = "cart.py" in change and run.tree in (Tree.CHANGE, Tree.OLD_TESTS, Tree.CONTROL)
+    is_fixed = "cart.py" in change and run.tree in (Tree.CHANGE, Tree.AGAIN, Tree.OLD_TESTS, Tree.CONTROL)
     sample = run.samples.get("pytest")
     is_whole = sample is None and not run.only["pytest"]
     cases = []
@@ -125,7 +125,7 @@ def trees_of(seen):
         ("a new name", "WITHOUT_FIX", "unloaded_without_fix"),
         ("an edited test", "OLD_TESTS WITHOUT_FIX CONTROL SAMPLE", "fails_without_fix"),
         ("a removed test", "OLD_TESTS WITHOUT_FIX SAMPLE", "gone_tests"),
-        ("a failing test", "BASE", "check_fails"),
+        ("a failing test", "BASE AGAIN", "check_fails"),
         ("a long file", "WITHOUT_FIX CONTROL", "fails_without_fix"),
         ("a test that needs its file", "WITHOUT_FIX CONTROL WITHOUT_FIX", "passes_without_fix"),
         ("a test that needs the suite", "WITHOUT_FIX CONTROL", "new_tests_unobserved"),
@@ -154,6 +154,23 @@ def test_a_test_that_hangs_without_the_fix_is_named(facts_of):
 
 def test_the_verdict_on_a_pass_needs_no_other_run(facts_of):
     assert not follow_plan(facts_of("a new test"), CHANGES["a new test"], wants_evidence=False).history
+
+
+def test_a_failure_that_is_gone_after_the_base_is_flaky(facts_of):
+    def fail_at_first(index, result):
+        cases = result.report.cases
+        return result_of([cases[0]._replace(outcome="failed"), *cases[1:]]) if index == 0 else result
+
+    seen = follow_plan(facts_of("no test"), CHANGES["no test"], spoil=fail_at_first)
+    report = Assessment(seen).report()
+    assert trees_of(seen) == "BASE AGAIN AGAIN"
+    assert report.outcome == "passed"
+    assert "test_a is flaky" in report.to_text()
+
+
+def test_a_failure_in_a_sandbox_is_not_repeated_after_the_base(facts_of):
+    facts = replace(facts_of("a failing test"), is_kept_apart=True)
+    assert trees_of(follow_plan(facts, CHANGES["a failing test"])) == "BASE"
 
 
 def test_of_a_long_file_only_the_new_test_runs_again(facts_of):

@@ -76,8 +76,8 @@ def test_a_failure_of_the_base_is_repeated(shop, tmp_path):
 def test_without_its_report_there_is_no_verdict(shop, command, reason):
     report = check_change(shop, FIX, checks=checks_with(command))
     assert report.outcome == "no_verdict"
-    assert lines(report)[1] == "✅ `tests` passes"
-    assert lines(report)[0].endswith(f"`{reason}`")
+    assert lines(report)[0] == "❌ `tests` gives no verdict"
+    assert lines(report)[1].endswith(f"`{reason}`")
 
 
 @pytest.mark.parametrize("change", ["echo true > test_old.sh", "rm test_old.sh; echo true > test_x.sh"])
@@ -219,3 +219,13 @@ def test_the_stand_in_reports_what_the_real_pytest_does(shop, tests):
     of_stand_in = run_pytest(shop)
     (shop / "pytest.py").unlink()
     assert of_stand_in == run_pytest(shop)
+
+
+def test_a_change_that_only_satisfies_the_formatter_gets_no_warning(shop):
+    sh(shop, "git rm pytest.py; sed -i 's/ < /</' test_cart.py; git commit -am Compress")
+    change = "sed -i 's/</ < /' test_cart.py; echo 'total = (1)' > cart.py"
+    report = check_change(shop, change, check=f"grep -q ' < ' test_cart.py && {PYTEST.partition(' --junitxml')[0]}")
+    assert report.outcome == "passed"
+    assert not report.has_warnings
+    assert "has no result on main: it fails before any test is seen" in report.to_text(verbose=True)
+    assert "it fails on main" not in report.to_text()

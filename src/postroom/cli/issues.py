@@ -12,7 +12,7 @@ from postroom.cli.first_steps import advising_init
 from postroom.cli.output import Column, short
 from postroom.core.money import cost_of, dollars
 from postroom.core.request import call
-from postroom.verify.evidence.model import Finding, fails_check
+from postroom.verify.evidence.model import Finding, fails_check, lacks_verdict
 from postroom.verify.reporting.summary import Summary
 
 ISSUES = [
@@ -86,11 +86,19 @@ def release(issue: str) -> None:
 
 def describe_check(run: dict[str, Any]) -> str:
     """Word the check of a run or a round."""
-    code, evidence = run["check_exit_code"], [Finding(**each) for each in run.get("evidence", [])]
-    failure = f"failed with exit code {code}" if fails_check(code, evidence) else "failed only where the base does"
-    if any(finding.kind == "check_killed" for finding in evidence):  # the evidence says why
-        failure = "was killed"
-    return f"{ {None: 'no result', 0: 'passed'}.get(code, failure) }: {run['check_command']}"
+    code = run["check_exit_code"]
+    evidence = [Finding(**values) for values in run.get("evidence", [])]
+    if code is None:
+        result = "no result"
+    elif lacks_verdict(evidence):
+        result = "no verdict"
+    elif any(finding.kind == "check_killed" for finding in evidence):  # the evidence says why
+        result = "was killed"
+    elif fails_check(code, evidence):
+        result = f"failed with exit code {code}" if code else "failed, although it exits with 0"
+    else:
+        result = "failed only where the base does" if code else "passed"
+    return f"{result}: {run['check_command']}"
 
 
 def describe_evidence(evidence: list[dict[str, Any]]) -> str:

@@ -27,6 +27,7 @@ from postroom.standalone.model import CannotCheck, VerifyOptions
 from postroom.standalone.revisions import find_repository
 from postroom.standalone.timing import StepTimer
 from postroom.verify.evidence.model import REVIEWS
+from postroom.verify.outcome import Outcome
 from postroom.verify.reporting.report import ChangeReport
 from postroom.verify.reporting.text import render_section
 
@@ -150,7 +151,7 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
     if github:
         github_actions.publish(report)
     require_verdict(report, login_hint)
-    return 1 if not report.has_passed or (strict and report.has_warnings) else 0
+    return 1 if report.outcome is Outcome.FAILED or (strict and report.has_warnings) else 0
 
 
 def _refuse_beside_local(options: dict[str, Any]) -> None:

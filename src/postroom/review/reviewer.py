@@ -65,8 +65,8 @@ class Reviewer:
         recipe = reproducer.verifier.recipe
         with closing(ReviewSession(reproducer, shell, earlier)) as session:
             rules = session.list_rules(may_write=not self._only_reads)
-            results = reproducer.checked.verification.results
-            rules += [task.describe_suite(check, results[check.name]) for check in reproducer.suites]
+            assessment = reproducer.checked.judge()
+            rules += [task.describe_suite(check, assessment.outcome_of(check.name)) for check in reproducer.suites]
             rules.append(task.IN_LAST_MESSAGE.format(minutes=self.budget.minutes, form=task.FORM))
             prompt = "\n".join([*rules, material]) + task.describe_earlier(session.earlier)
             try:

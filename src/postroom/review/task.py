@@ -8,7 +8,7 @@ from postroom.git.patches import compare
 from postroom.git.repository import Git
 from postroom.programs.markdown import fenced, quoted
 from postroom.verify.evidence.model import Finding
-from postroom.verify.model import CheckResult
+from postroom.verify.outcome import Outcome
 from postroom.verify.testing.commands import without_report
 
 MAX_DIFF_BYTES = 100_000
@@ -50,13 +50,19 @@ ONLY_NEW = (
     "The rest has been reviewed, so examine only this diff and its effects. The base is still {base}, and "
     "`git diff {base} HEAD` shows the whole change."
 )
+_OUTCOMES = {
+    Outcome.PASSED: "passes",
+    Outcome.OLD_FAILURES: "has only old failures",
+    Outcome.FAILED: "fails",
+    Outcome.NO_VERDICT: "gives no verdict",
+}
 MALFORMED = "Your answer is not valid JSON. Give it again. This is your last turn."
 
 
-def describe_suite(check: Check, result: CheckResult) -> str:
+def describe_suite(check: Check, outcome: Outcome) -> str:
     folder = check.directory or "the repository's root"
-    outcome = "passes" if result.has_passed else "fails"
-    return f"Postroom has already run `{without_report(check.command)}` in {folder}. It {outcome} on the change."
+    command = without_report(check.command)
+    return f"Postroom has already run `{command}` in {folder}. It {_OUTCOMES[outcome]} on the change."
 
 
 def describe_diff(git: Git, base: str, commit: str, *, heading: str = "") -> str:

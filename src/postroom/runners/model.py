@@ -13,7 +13,7 @@ from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
 from postroom.runners.configuration.gaps import Gap
 from postroom.runners.job import MAX_COUNT, Review, section_key
-from postroom.verify.evidence.model import Finding, fails_check
+from postroom.verify.evidence.model import Finding, fails_check, lacks_verdict
 
 Phase = Literal["prepare", "setup", "agent", "verify", "person", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
@@ -132,6 +132,10 @@ class Run:
     @property
     def fails_check(self) -> bool:
         return fails_check(self.check_exit_code, self.evidence)
+
+    @property
+    def lacks_verdict(self) -> bool:
+        return lacks_verdict(self.evidence)
 
     @property
     def place(self) -> str:

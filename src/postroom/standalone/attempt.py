@@ -5,15 +5,16 @@ from dataclasses import dataclass, field, replace
 
 from postroom.detect.model import PartResult, TrialOutcome
 from postroom.detect.remedies import as_sentence, describe_missing, find_error
-from postroom.git.limits import some_of
 from postroom.onboarding.dialog import Dialog
-from postroom.standalone.model import CannotCheck
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.environment.check_workspace import CheckWorkspace
+from postroom.verify.evidence.comparison import TreeResult
 from postroom.verify.evidence.declarations import is_source
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.tally import Tally
+from postroom.verify.execution.hidden_failures import reveal
 from postroom.verify.model import CheckResult
+from postroom.verify.outcome import Cause
 from postroom.verify.recipes.recipe import is_test
 from postroom.verify.reporting.report import ChangeReport
 from postroom.verify.testing.commands import without_report
@@ -29,12 +30,14 @@ class Attempt:
     """Why the recipe's tests do not work on the base."""
     blindness: str = ""
     """Why the report's pass means nothing, as a clause."""
+    is_in_doubt: bool = False
+    """Whether a guessed recipe exits with 0 and gives no verdict, so that another guess may do better."""
 
 
 def show_results(checked: CheckedChange, dialog: Dialog) -> None:
     """Say what the checks have found, before anything is compared with the base."""
     rows = []
-    for name, result in checked.verification.results.items():
+    for name, result in reveal(checked.verification.results).items():
         rows.append(("", _describe(name, result)))
         if not result.has_passed:
             causes = [diagnostic.describe() for diagnostic in result.diagnostics or () if diagnostic.file]
@@ -62,18 +65,10 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
         checked, problems = _sort_out_failures(checked, outcome, dialog)
     assessment = replace(checked, doubt="guessed" if is_guessed else "written").examine()
     report = assessment.report()
-    if not (is_guessed and report.has_passed):
+    if not is_guessed or problems:
         return Attempt(checked, report, problems)
-    require_honest_exit_code(assessment.ignored_failures)
-    return Attempt(checked, report, blindness=assessment.blindness)
-
-
-def require_honest_exit_code(ignored: list[str]) -> None:
-    if ignored:
-        raise CannotCheck(
-            f"the check exits with 0 although tests fail: {some_of(ignored)}",
-            hint="give --check a command that runs the tests, and exits with their result",
-        )
+    is_in_doubt = assessment.cause is Cause.OTHER and not assessment.verification.failures
+    return Attempt(checked, report, blindness=assessment.blindness, is_in_doubt=is_in_doubt)
 
 
 def _sort_out_failures(
@@ -103,6 +98,8 @@ def _sort_out_failures(
 
 def _describe(name: str, result: CheckResult) -> str:
     tally = Tally(result.report, {}) if result.report else None
+    if TreeResult(result, tally).gap:
+        return f"? {name}: its tests were not seen to pass"
     if result.has_passed:
         return f"✓ {name}: {tally.passed:,} passed" if tally else f"✓ {name}"
     if tally and tally.failing:

@@ -28,6 +28,7 @@ from postroom.standalone.timing import StepTimer
 from postroom.standalone.transcript import Transcript
 from postroom.verify.api import lock_workspace, open_change
 from postroom.verify.change_check import CheckedChange
+from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.recipes.recipe_sources import resolve_recipe
@@ -39,6 +40,11 @@ _FOR_BLIND_CHECK = (
 )
 _FOR_BROKEN_BASE = "repair the base or this machine, or name other commands with --setup and --check"
 _FOR_KILLED_CHECK = "look for a test that hangs, raise `command_limit_s`, or give this machine more memory"
+_FOR_NO_TESTS = "add a test, or give --check a command that runs the tests to their end"
+_HINTS = {
+    Cause.CHANGE: "the tests run to their end on the base, so look for what in the change stops them",
+    Cause.SHARED_STATE: "reset the database or free the port that the tests use, and try again",
+}
 _JOB_FILES = ("GITHUB_ENV", "GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STATE", "GITHUB_STEP_SUMMARY")
 """Some test runners write to these, which would fail in the sandbox."""
 
@@ -188,7 +194,7 @@ class BranchCheck:
             return None
         chooser.keep_only(attempt.checked.verifier.recipe.checks)
         if (
-            (attempt.problems or attempt.blindness)
+            (attempt.problems or attempt.is_in_doubt)
             and chooser.may_find_better
             and chooser.find_better(attempt.problems)
         ):
@@ -283,10 +289,19 @@ class BranchCheck:
 
 
 def require_verdict(report: ChangeReport, login_hint: str = "") -> None:
-    """Raise CannotCheck if a failure says nothing about the change, as when the machine lacks the test runner."""
-    if report.obstacle:
-        was_killed = any(finding.kind == "check_killed" for finding in report.findings)
-        raise CannotCheck(report.obstacle, hint=_FOR_KILLED_CHECK if was_killed else login_hint or _FOR_BROKEN_BASE)
+    """Raise CannotCheck if there is no verdict, as when the machine lacks the test runner."""
+    if report.outcome is not Outcome.NO_VERDICT:
+        return
+    kinds = {finding.kind for finding in report.findings}
+    if report.cause in _HINTS:
+        hint = _HINTS[report.cause]
+    elif "check_killed" in kinds:
+        hint = _FOR_KILLED_CHECK
+    elif "no_verdict" in kinds:
+        hint = _FOR_NO_TESTS
+    else:
+        hint = login_hint or _FOR_BROKEN_BASE
+    raise CannotCheck(report.obstacle, hint=hint)
 
 
 def _list_commands(recipe: Recipe) -> str:

@@ -16,6 +16,7 @@ class Tree(StrEnum):
     CHANGE = "the change"
     BASE = "the base"
     PAST_OLD_FAILURES = "the change, going on after the old failures"
+    AGAIN = "the change, again after the base"
     COVERAGE_OF_FILES = "some test files, with coverage"
     COVERAGE = "the change, with coverage"
     CRASHES = "the change, with crashes on the lines that did not run"
@@ -31,6 +32,7 @@ REASONS = {
     Tree.CHANGE: "to get the verdict, and the lines that run",
     Tree.BASE: "to tell old failures from new ones, and to find lost tests",
     Tree.PAST_OLD_FAILURES: "to see whether an old failure hides a new one",
+    Tree.AGAIN: "to rule out that another process has caused the failure",
     Tree.COVERAGE_OF_FILES: "to measure the lines, which the first run could not",
     Tree.COVERAGE: "to measure the lines that the changed tests do not run",
     Tree.CRASHES: "to rule out that those lines have run unseen",
@@ -57,6 +59,10 @@ class Run:
     """The files that fail as soon as they are loaded."""
     commented: Sequence[str] = ()
     """The files that end with a new comment."""
+
+    @property
+    def is_whole_repeat(self) -> bool:
+        return self.tree is Tree.AGAIN and not any(self.only.values())
 
 
 class FinishedRun(NamedTuple):

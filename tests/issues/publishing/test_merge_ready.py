@@ -186,6 +186,20 @@ async def test_beside_a_red_base_the_work_becomes_a_draft(project, hosted):
 
 @pytest.mark.real_run
 @pytest.mark.matrix
+async def test_work_without_a_verdict_becomes_a_draft(project, hosted):
+    check = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest || test $? = 5"
+    await project.configure(runner={"evidence": True, "check": check})
+    await project.work("touch a")
+    [pull] = hosted.pulls()
+    async with hosted.connect() as forge:
+        assert (await forge.pull_request(pull.ref.number)).draft
+    assert f"❌ `{check}` gives no verdict" in pull.body
+    assert "✅" not in pull.body
+    assert "the check gives no verdict" in project.status()
+
+
+@pytest.mark.real_run
+@pytest.mark.matrix
 async def test_tests_that_fail_on_the_base_too_make_no_draft(project, hosted):
     hosted.commit("main", {"test_cart.py": "def test_zero(): pass\ndef test_printer(): assert False\n"})
     check = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest --junitxml={{report}}"

@@ -76,7 +76,7 @@ class Facts:
     def is_excused(self):
         """In all shapes of the project the test runner comes last, so it hides no other command."""
         head, base = self.head, self.base
-        is_as_before = head.failed and head.failed <= base.failed and base.passed and base.passed <= head.passed
+        is_as_before = head.failed and head.failed <= base.failed and base.passed
         return bool(is_as_before and not head.unloaded and not base.unloaded)
 
     @property
@@ -165,7 +165,8 @@ class Judge:
     def find_faults(self):
         run, passes = self.run, all(each.head.passes for each in self.facts)
         if self.ends_early:  # the exit code then says nothing, not even about the tests that have failed before
-            if run["outcome"] == "done" and "ended_early" not in [finding["kind"] for finding in self.findings]:
+            kinds = {finding["kind"] for finding in self.findings}
+            if run["outcome"] == "done" and not {"ended_early", "no_verdict"} <= kinds:
                 yield "unsaid early end", ""
             return
         if (run["outcome"] == "done") != self.is_good:

@@ -19,6 +19,7 @@ _VERDICTS = {
     "passes": READY,
     "fails": "published, but the check fails on its merge",
     "fails_with_base": "published, but the check fails, and the base fails too",
+    "no_verdict": "published, but the check gives no verdict",
 }
 _STATES = {
     "waiting": "queued",

@@ -10,7 +10,7 @@ from postroom.issues.pulls.model import PullVerdict
 from postroom.programs import Usage
 from postroom.runners.model import Run, list_authors
 from postroom.sandbox import browser_hosts
-from postroom.verify.evidence.model import VERDICTS, Finding
+from postroom.verify.evidence.model import VERDICTS, Finding, lacks_verdict
 from postroom.verify.reporting.markdown import render
 from postroom.verify.reporting.summary import MARKS
 
@@ -45,6 +45,8 @@ class Block(Record):
 
     @property
     def verdict(self) -> PullVerdict:
+        if lacks_verdict(self.findings):
+            return "no_verdict"
         if not self.merge:
             return ""
         failed = {finding.check for finding in self.findings if finding.kind == "check_fails"}

@@ -41,7 +41,11 @@ def report(opening: str, *, todo: Todo, runs: Sequence[Run], commit: str, pages_
 def update(todo: Todo, run: Run, *, commit: str) -> Message:
     """Describe a push whose evidence is in the pull request's description."""
     warnings = sum(finding.level == "warning" for finding in run.evidence)
-    check = ", on which the check fails" if run.fails_check else ""
+    check = ""
+    if run.lacks_verdict:
+        check = ", on which the check gives no verdict"
+    elif run.fails_check:
+        check = ", on which the check fails"
     noun = "warning" if warnings == 1 else "warnings"
     pointer = f" The description has {warnings} {noun} about it." if warnings else ""
     what = "a person's work from `postroom take`" if run.taken_by else "an update"
@@ -55,6 +59,8 @@ def new_verdict(block: evidence.Block, *, base: str, is_held: bool) -> Message:
     text = f"Postroom has checked this again, as if merged into {branch} at {tip}."
     if block.verdict == "passes":
         text += " The checks pass now."
+    elif block.verdict == "no_verdict":
+        text += " The checks give no verdict now."
     elif block.verdict == "fails_with_base":
         text += f" The checks fail now, and {branch} fails too."
     else:

@@ -44,7 +44,7 @@ class DoneWork:
 
     @property
     def fails_check(self) -> bool:
-        """Whether the check fails on the last commit. Such work is done only if the base fails too."""
+        """Whether the last commit fails, or has no verdict. Such work is done only if the base does no better."""
         return self.run.fails_check
 
     @property

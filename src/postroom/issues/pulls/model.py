@@ -8,7 +8,7 @@ from pydantic import Field
 from postroom.core.fields import Time
 
 PullState = Literal["open", "merged", "closed"]
-PullVerdict = Literal["", "passes", "fails", "fails_with_base"]
+PullVerdict = Literal["", "passes", "fails", "fails_with_base", "no_verdict"]
 Turn = Literal["", "unknown", "waiting", "repairing", "repaired"]
 """A pull request's place in the line for conflict repairs. With `unknown`, the forge has not checked it yet."""
 

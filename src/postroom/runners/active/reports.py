@@ -19,6 +19,7 @@ from postroom.runners.gates.service import Gates
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import TAKE, Progress, Report, Run
 from postroom.runners.scheduling.scheduler import Scheduler
+from postroom.verify.evidence.model import fails_check
 
 MAX_SUMMARY = 60_000
 
@@ -93,7 +94,7 @@ class Reports:
         await self.store.observe(run.id, report, None if run.taken_by else report.pause)
         outcome, note = await self._end_attempt(run, report)
         await self.store.finish(run, outcome=outcome, note=note)
-        if outcome == "done" and report.check_exit_code == 0:
+        if outcome == "done" and report.check_exit_code == 0 and not fails_check(0, report.evidence):
             FailedTrial(self.scheduler.data, run.runner).settle()
         await self.scheduler.refresh()
         self.scheduler.announce(run.runner, "ended", run.id)

@@ -120,6 +120,8 @@ class IssueBudget:
         checked = [run for run in saved if run.commit == saved[-1].commit and run.check_exit_code is not None]
         if not checked:
             return f"{lead}, its changes are saved, but not checked yet."
+        if checked[-1].lacks_verdict:
+            return f"{lead}, its changes are saved, but the checks give no verdict."
         return f"{lead}, its changes are saved, and {'fail' if checked[-1].fails_check else 'pass'} the checks."
 
 

@@ -120,11 +120,12 @@ class Recheck(RecheckJob):
             breakage = find_breakage(verifier.run(tip.commit))
             if breakage:
                 raise Unavailable(f"also on {tip.name}, {breakage}")
-        if not checked.judge().has_passed:  # a flaky test should notify nobody
+        if not checked.judge().outcome.is_accepted:  # a flaky test should notify nobody
             checked = check()
         if checked.verification.failures:
             _require_working_machine(verifier, checked.verification, tip)
-        return RecheckResult(findings=checked.examine().evidence(), exit_code=checked.verification.exit_code)
+        assessment = checked.examine()
+        return RecheckResult(findings=assessment.evidence(), exit_code=assessment.verification.exit_code)
 
     def _photograph(self, verifier: Verifier) -> RecheckResult:
         request = self.request

@@ -17,6 +17,7 @@ from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
+from postroom.verify.outcome import Cause
 from postroom.verify.plan.alongside import gathering_alongside
 from postroom.verify.reporting.advice import advise
 
@@ -105,17 +106,20 @@ class RunChecks:
         """Record and return the verdict on a commit whose checks have run."""
         checked = self._checked[commit]
         observations = self._journal.observations
-        observations.check_exit_code = checked.verification.exit_code
-        observations.check_output = checked.verification.output
         observations.phase = "evidence"
         assessment = checked.judge()
+        observations.check_exit_code = assessment.verification.exit_code  # a repeat may have passed
+        observations.check_output = assessment.verification.output
         self._journal.warn(assessment.base_refusals)
         observations.evidence = self._evidence.get(commit) or [*assessment.verdict(), *self._merge_caveats(commit)]
-        is_inherited = not assessment.has_passed and self._is_inherited(commit)
+        # Where no test runs on the base either, as in a new project, another turn would not help.
+        lacks_tests = assessment.cause is Cause.OTHER and not assessment.verification.failures
+        has_objection = not (assessment.outcome.is_accepted or lacks_tests)
+        is_inherited = has_objection and self._is_inherited(commit)
         needs_target = "" if is_inherited else self._find_need_for_target(commit)
-        if assessment.has_passed:
+        if not has_objection:
             self._passed.add(commit)
-            return Verified(needs_target=needs_target)
+            return Verified(needs_target=needs_target, obstacle=assessment.obstacle)
         objection = assessment.explain_failures()
         if checked.verification.is_clean:
             objection += f"\n\n{self._explain_clean_checkout()}"
@@ -125,7 +129,8 @@ class RunChecks:
         return Verified(
             objection=objection,
             base_failure=assessment.base_failure,
-            has_new_failures=assessment.has_new_failures,
+            blames_change=assessment.blames_change,
+            obstacle=assessment.obstacle,
             needs_target=needs_target,
             is_inherited=is_inherited,
         )
@@ -192,10 +197,7 @@ class RunChecks:
         if not (self._journal.observations.changed or start.has_unpublished_work):
             return True
         own_part = self._assess_own_part(commit)
-        if not own_part:
-            return False
-        assessment = own_part.judge()
-        return assessment.has_passed or (assessment.base_failure is not None and not assessment.has_new_failures)
+        return own_part is not None and not own_part.judge().blames_change
 
     def _assess_own_part(self, commit: str) -> CheckedChange | None:
         """Compare a judged commit with the person's commit that it builds on, if any, or their merges."""
@@ -223,15 +225,12 @@ class RunChecks:
         if isinstance(merge, Finding):
             is_ours_to_resolve = merge.kind == "merge_conflict" and not self._job.start.counterpart
             return f"{merge.describe()}." if is_ours_to_resolve and not self._was_squashed(commit, merge.commit) else ""
-        assessment = self._checked[commit].judge()
-        fails_as_target = assessment.base_failure is not None and not assessment.has_new_failures
-        if merge.commit == commit or assessment.has_passed or fails_as_target:
+        if merge.commit == commit or not self._checked[commit].judge().blames_change:
             return ""
         verification = self._verifier.verify(commit, name="the branch alone")
-        if verification.failures:
-            alone = CheckedChange(ChangeToCheck(commit, self._base_of(commit)), self._verifier, verification).judge()
-            if not alone.has_passed and alone.base_failure is None:  # the agent can see a failure of its own
-                return ""
+        alone = CheckedChange(ChangeToCheck(commit, self._base_of(commit)), self._verifier, verification).judge()
+        if alone.blames_change and alone.base_failure is None:  # the agent can see a failure of its own
+            return ""
         return f"{merge.base.name} has newer commits, and the check fails on their merge with your work."
 
     def _was_squashed(self, commit: str, tip: str) -> bool:

@@ -155,13 +155,15 @@ class InterimReports:
         if verified.objection:
             advice = [verified.objection]
             evidence = [replace(finding, output="") for finding in observations.evidence]  # the objection has it
-            if verified.is_inherited or (verified.base_failure is not None and not verified.has_new_failures):
+            if verified.is_inherited or (verified.base_failure is not None and not verified.blames_change):
                 advice.append(_FAILED_BEFORE)
         else:
             evidence = self._checks.gather_evidence(commit)
             findings = self._checks.caused_by_agent(commit, evidence)
             advice = [f"{advise(finding)}\n{finding.output}".strip() for finding in findings if advise(finding)]
-            if any(finding.kind == "check_excused" for finding in evidence):
+            if verified.obstacle:
+                advice.insert(0, f"There is no verdict: {verified.obstacle}.")
+            elif any(finding.kind == "check_excused" for finding in evidence):
                 advice.append(_EXCUSED)
         if verified.needs_target:
             advice.append(f"{verified.needs_target} {_TARGET_FOLLOWS}")
@@ -170,7 +172,9 @@ class InterimReports:
         if len(text) > MAX_REPORT:
             text = f"{text[:MAX_REPORT]}\n[cut: run the checks yourself for their whole output]"
         self._findings[tree] = findings
-        return WorkReport(state="failed" if verified.objection else "passed", text=text, tree=tree)
+        if verified.objection:
+            return WorkReport(state="failed", text=text, tree=tree)
+        return WorkReport(state="unchecked" if verified.obstacle else "passed", text=text, tree=tree)
 
     @cached_property
     def _shell(self) -> Shell:

@@ -296,7 +296,7 @@ def _after_check(state: RunState, verified: Verified) -> Transition:
         return state, replace(verdict, outcome="released", note=f"{verdict.pause.reason}\n{objection}")
     state = replace(state, failed_rounds=state.failed_rounds + 1)
     rounds_left = math.inf if state.job.take else state.job.policy.check_rounds - state.failed_rounds
-    can_fix_new_failures = verified.has_new_failures and rounds_left > 1
+    can_fix_new_failures = verified.blames_change and rounds_left > 1
     if verified.is_inherited or (verified.base_failure is not None and not can_fix_new_failures):
         is_known = state.knows_base_fails or verified.was_seen
         if is_known or (state.job.start.may_decline and not last_turn.changed):

@@ -124,8 +124,10 @@ class Verified:
     """Why the commit does not pass."""
     base_failure: str | None = None
     """The output on the base, if every check that fails does so there too."""
-    has_new_failures: bool = False
-    """Whether the change has failed tests or linter findings that the base's failure does not explain."""
+    blames_change: bool = False
+    """Whether the change has a failure of its own, or keeps the checks from giving a verdict."""
+    obstacle: str = ""
+    """Why there is no verdict. Without an objection the work goes on, but never counts as passed."""
     is_inherited: bool = False
     """Whether the person's commit that the work builds on fails in the same way."""
     was_seen: bool = False

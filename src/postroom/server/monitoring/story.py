@@ -14,6 +14,7 @@ from postroom.issues.store import IssueStore
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import TodoFilter
 from postroom.queue.todos.service import Todos
+from postroom.runners.model import Run
 from postroom.runners.service import Runners
 from postroom.server.monitoring.model import Step
 
@@ -69,12 +70,20 @@ class Story:
             text = (todo.note or "").partition("\n")[0] if todo.state == "failed" else ""
             for run in await self.runners.list_runs(todo.id, limit=1):
                 if run.outcome == "done" and run.commit:
-                    check = {0: "check passed", None: "unchecked"}.get(run.check_exit_code, "check failed")
-                    check += " only in tests that fail on the base" * bool(run.check_exit_code and not run.fails_check)
-                    text = f"commit {run.commit[:7]}, {check}"
+                    text = f"commit {run.commit[:7]}, {_describe_check(run)}"
             at = (todo.claimed_at if todo.state == "claimed" else todo.completed_at) or todo.updated_at
             steps.append(Step(at=at, what=todo.shown, id=todo.id, who=todo.owner, text=text))
         return steps
+
+
+def _describe_check(run: Run) -> str:
+    if run.check_exit_code is None:
+        return "unchecked"
+    if run.lacks_verdict:
+        return "check gave no verdict"
+    if run.fails_check:
+        return "check failed"
+    return "check failed only in tests that fail on the base" if run.check_exit_code else "check passed"
 
 
 def _disposition(request: WorkRequest, todo: Todo) -> Step:

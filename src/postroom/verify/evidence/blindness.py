@@ -6,6 +6,7 @@ from postroom.git.limits import some_of
 from postroom.verify import mutation
 from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.facts import Facts
+from postroom.verify.evidence.judgement import judge
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.evidence.old_copies import OldCopies, is_worse
 from postroom.verify.recipes.recipe import is_checked, is_test
@@ -32,7 +33,9 @@ def find(seen: Observations) -> str:
     """Return why nothing so far shows that the checks can fail, or else ""."""
     facts = seen.facts
     is_doubted = facts.doubt == "guessed" or (facts.doubt and list_changed_sources(facts))
-    if seen.failed or not (is_doubted and _only_sources([*facts.changes.files, *facts.changes.code], facts)):
+    if not (is_doubted and _only_sources([*facts.changes.files, *facts.changes.code], facts)):
+        return ""
+    if not judge(list(seen.comparisons.values())).outcome.is_accepted:
         return ""
     if paths := suspect_old_copies(seen).list_unchecked():
         return f"tests may run an old build or an installed copy: an edit of {some_of(paths)} does not reach them"

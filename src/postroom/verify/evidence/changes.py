@@ -9,10 +9,11 @@ from postroom.git.edits import commit_with
 from postroom.git.listings import TreeEntry
 from postroom.git.raw_diff import FileChange, read_raw_diff
 from postroom.git.repository import Git
-from postroom.verify.coverage.languages import has_no_code, language_of
+from postroom.verify.coverage.languages import grammar_of, has_no_code, language_of
 from postroom.verify.coverage.syntax import read_outline
 from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence.declarations import declares_tests, is_source
+from postroom.verify.evidence.layout import is_reformatted
 from postroom.verify.evidence.roles import CommitFiles, select_tests
 from postroom.verify.model import CheckResult
 from postroom.verify.recipes.recipe import Recipe, is_test
@@ -29,8 +30,8 @@ class Changes:
     code: dict[str, FileChange]
     """Everything that is no test."""
     files: Collection[str]
-    old_files: Collection[str]
-    """All files of the two commits."""
+    old_files: Mapping[str, str]
+    """All files of the two commits. Those of the base come with their blobs."""
     texts: Mapping[str, str]
     """The source files among all tests of `head`, whether they have changed or not."""
     old_texts: Mapping[str, str]
@@ -53,7 +54,7 @@ class Changes:
             tests={path: change for path, change in changed.items() if path in tests},
             code={path: change for path, change in changed.items() if path not in tests},
             files=new.blobs.keys(),
-            old_files=old.blobs.keys(),
+            old_files=old.blobs,
             texts=dict(new.read(filter(language_of, [*tests, *unchanged]))),
             old_texts={path: text for path, text in old.read(filter(is_source, tests)) if declares_tests(path, text)},
         )
@@ -80,9 +81,16 @@ class Changes:
         """The changed files that declare tests now."""
         return {path: text for path, text in self.texts.items() if path in self.tests and declares_tests(path, text)}
 
+    @cached_property
+    def reformatted(self) -> set[str]:
+        """The source files of which only the layout has changed."""
+        paths = [path for path, change in self.all.items() if change.status == "M" and grammar_of(path)]
+        return {path for path, old, new in self.read_texts(paths) if old != new and is_reformatted(path, old, new)}
+
     def has_fix(self) -> bool:
-        """Return whether anything has changed besides tests, documentation and comments."""
+        """Return whether anything has changed besides tests, documentation, comments and layout."""
         paths = [path for path in self.code if is_manifest(path) or not has_no_code(path, b"")]
+        paths = [path for path in paths if path not in self.reformatted]
         if not all(is_source(path) and self.code[path].status == "M" for path in paths):
             return True
         return any(_code_of(path, old) != _code_of(path, new) for path, old, new in self.read_texts(paths))

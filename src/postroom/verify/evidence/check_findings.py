@@ -70,7 +70,10 @@ class CheckFindings:
         elif on_head:
             findings += self._about("new_tests_pass", _having(account, "not_compared"), on_head)
         if on_head:
-            findings += self._about("new_tests_skipped", _having(account, "skipped") - comparison.lost, on_head)
+            skipped = _having(account, "skipped") - comparison.lost
+            as_before = {test for test in skipped if comparison.was_skipped(test)}
+            findings += self._about("new_tests_skipped", skipped - as_before, on_head)
+            findings += self._about("still_skipped", as_before, on_head)
         return findings
 
     def previous_versions(self, paths: Collection[str]) -> list[Finding]:
@@ -135,6 +138,8 @@ class CheckFindings:
             return [] if base.gap else [self._finding("base_passes")]
         if self._head.result.command.is_over_limit:  # the base's failure does not explain that
             return []
+        if self._head.result.has_passed and self._head.tally and not base.tally:
+            return [self._finding("base_unobserved", reason="it fails before any test is seen", output=base.output)]
         linter = self._comparison.linter
         if not linter:
             return [self._finding("base_fails", output=base.output)]

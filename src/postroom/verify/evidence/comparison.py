@@ -86,6 +86,8 @@ class Comparison:
     base_name: str = ""
     changed: Collection[str] = ()
     """The test files that the change adds, edits or deletes."""
+    reformatted: Collection[str] = ()
+    """The files of which it changes only the layout."""
     moved: Mapping[str, str] = field(default_factory=dict)
     """The new paths of the files that the change renames, by their old ones."""
     edited: Collection[str] = ()
@@ -298,6 +300,12 @@ class Comparison:
             return on_mixed.failing
         return {test for test in on_mixed.failing - on_head.flaky if on_mixed[test].bad > on_head[test].bad}
 
+    def was_skipped(self, test: Test) -> bool:
+        """Return whether the base has skipped as many of a test's cases as the change does."""
+        on_base = self.base_tally
+        on_head = self.head.tally
+        return bool(on_base and on_head and on_base[test].skipped >= on_head[test].skipped)
+
     def is_edited(self, test: Test) -> bool:
         """Return whether the text of an old test has changed."""
         return bool(self.old_declarations.bodies_of(test) - self.new_declarations.bodies_of(test))
@@ -307,14 +315,14 @@ class Comparison:
         on_base = self.base_tally
         on_head = self.head.tally
         if not (on_base and on_head):
-            return test.file in self.changed
+            return test.file in self.changed and test.file not in self.reformatted
         if test not in on_base.tests:
             return on_base.is_whole or test.file in self.changed
         if on_head[test].total > on_base[test].total:
             return True
         old_lines = sum(map(len, self.old_declarations.bodies_of(test)))
         new_lines = sum(map(len, self.new_declarations.bodies_of(test)))
-        return self.is_edited(test) and new_lines > old_lines
+        return self.is_edited(test) and new_lines > old_lines and test.file not in self.reformatted
 
 
 def has_many_failures(tally: Tally) -> bool:

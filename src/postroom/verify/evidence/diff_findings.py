@@ -8,6 +8,7 @@ from postroom.verify.coverage.languages import grammar_of
 from postroom.verify.environment.setups import is_manifest
 from postroom.verify.evidence import manifests
 from postroom.verify.evidence.changes import Changes
+from postroom.verify.evidence.check_scripts import find_scripts
 from postroom.verify.evidence.declarations import find_edited_inline_tests, is_source
 from postroom.verify.evidence.expectations import find_lost_expectations
 from postroom.verify.evidence.line_findings import list_entries
@@ -85,7 +86,11 @@ class DiffReading:
 
     def __init__(self, changes: Changes, recipe: Recipe) -> None:
         self.configuration = {path for path in changes.all if _CONFIGURATION.fullmatch(path)}
-        self.configuration |= changes.code.keys() & scripts_of(recipe)
+        self.scripts = scripts_of(recipe)
+        """What the checks' commands name, and the scripts that those run."""
+        if changes.code:
+            self.scripts |= find_scripts(changes, recipe)
+        self.configuration |= changes.code.keys() & self.scripts
         self.dependencies: set[str] = set()
         self.knows_dependencies = True
         """Whether all new direct dependencies are named."""

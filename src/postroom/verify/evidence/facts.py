@@ -18,7 +18,7 @@ from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.history import Passes
 from postroom.verify.model import Verification
-from postroom.verify.recipes.recipe import Recipe, covers, scripts_of
+from postroom.verify.recipes.recipe import Recipe, covers
 from postroom.verify.testing.model import SuiteReport
 
 Doubt = Literal["guessed", "written", "installed"] | None
@@ -50,6 +50,8 @@ class Facts:
     has_fix: bool
     compare: bool = True
     """Whether any other tree is checked."""
+    is_kept_apart: bool = False
+    """Whether the checks share no process, port or file with other commands."""
     doubt: Doubt = None
     sources: Sequence[Source] = ()
     """The files whose lines are accounted for, without any measurement."""
@@ -110,7 +112,7 @@ class Facts:
         changes = self.changes
         edited = self.reported.intersection(changes.old_texts, changes.new_texts).difference(self.edited_support)
         extended = {path for path in edited if only_adds_tests(path, changes.old_texts[path], changes.new_texts[path])}
-        return [path for path in changes.tests_not("A") if path not in extended]
+        return [path for path in changes.tests_not("A") if path not in extended and path not in changes.reformatted]
 
     @cached_property
     def edited_support(self) -> set[str]:
@@ -134,7 +136,7 @@ class Facts:
     @cached_property
     def test_tools(self) -> set[str]:
         """The changed files that give the tests new packages or settings. The code without the fix gets them too."""
-        settings = self.diff.configuration.intersection(self.changes.code) - scripts_of(self.recipe)
+        settings = self.diff.configuration.intersection(self.changes.code) - self.diff.scripts
         if settings or self.diff.new_dependencies or not self.diff.knows_dependencies:
             return settings | self.diff.dependencies
         return set()  # another version of an old dependency is more likely the fix

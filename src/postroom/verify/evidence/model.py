@@ -137,6 +137,7 @@ class Finding:
             "count": f"{self.count:,}",
             "total": f"{self.total:,}",
             "reason": literal(self.reason) if self.reason else "",
+            "why": prose(self.reason),
             "check": literal(self.check) if self.check else unnamed_check,
             "base": literal(self.base) if self.base else "the base",
             "update": literal("postroom init --update"),
@@ -204,6 +205,10 @@ class Finding:
             return "warning", NOT_CHECKED
         if self.kind == "check_passes" and self.is_minor:
             return "note", "{check} exits with 0"
+        if self.kind == "report_unread" and self.is_minor:
+            return "note", "Only the exit code of {check} counts, and not its test report: {reason}"
+        if self.kind == "no_verdict" and self.reason:
+            return "failure", "{check} gives no verdict: {why}"
         if self.kind == "check_fails" and self.reason:
             return "failure", "{check} did not start: {reason}"
         if self.kind == "check_fails" and self.names:
@@ -255,9 +260,16 @@ def is_unchecked(evidence: Sequence[Finding]) -> bool:
 
 
 def fails_check(exit_code: int | None, evidence: Sequence[Finding]) -> bool:
-    """Whether a check has failed, other than in tests that are excused since they fail on the base too."""
+    """Whether the stored outcome of a run is a failure or no verdict. Early releases have stored only the exit code."""
+    if exit_code is None:
+        return False
     kinds = {finding.kind for finding in evidence}
-    return bool(exit_code) and ("check_fails" in kinds or "check_excused" not in kinds)
+    return not kinds.isdisjoint(["check_fails", "no_verdict"]) or (exit_code != 0 and "check_excused" not in kinds)
+
+
+def lacks_verdict(evidence: Sequence[Finding]) -> bool:
+    """Whether the findings say that there is no verdict. Where the base simply fails too, they say that instead."""
+    return any(finding.kind == "no_verdict" for finding in evidence)
 
 
 def _first(names: Sequence[str]) -> list[str]:

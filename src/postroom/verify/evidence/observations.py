@@ -25,7 +25,14 @@ class Observations:
     history: Sequence[FinishedRun] = ()
 
     def after(self, finished: FinishedRun) -> "Observations":
-        return Observations(self.facts, [*self.history, finished])
+        """A whole repeat on the change corrects the facts, since the plan for a pass starts from them."""
+        facts = self.facts
+        if finished.run.is_whole_repeat:
+            results = dict(facts.head.results)
+            for name, result in finished.results.items():
+                results[name] = flaky.after_repeat(self.head.results[name], result)
+            facts = replace(facts, head=replace(facts.head, results=results))
+        return Observations(facts, [*self.history, finished])
 
     @cached_property
     def latest(self) -> dict[tuple[Tree, str], CheckResult]:
@@ -36,6 +43,8 @@ class Observations:
                 latest[run.tree, name] = result
                 if run.tree is Tree.WITHOUT_FIX:
                     latest.pop((Tree.CONTROL, name), None)  # that was the control of other tests
+                elif run.is_whole_repeat:
+                    latest.pop((Tree.PAST_OLD_FAILURES, name), None)  # the facts have it now
         return latest
 
     @cached_property
@@ -122,6 +131,7 @@ class Observations:
             with_old_tests=self._count(self.latest.get((Tree.OLD_TESTS, name)), has_old_tests=True),
             base_name=facts.change.base.name if facts.compare else "",
             changed=facts.changes.tests.keys(),
+            reformatted=facts.changes.reformatted,
             moved={file.old_path: file.path for file in facts.renames},
             edited={file.path for file in facts.renames if file.blob != file.old_blob},
             has_other_tests=any(_overlap(check, other) for other in facts.recipe.checks if other.name in facts.tallies),

@@ -58,7 +58,8 @@ class Sampler:
         """Let a run without the fix be the sample too, if its tree is the base with nothing but further tests."""
         facts = self._facts
         name = self._check.name
-        has_other_changes = facts.old_paths or facts.test_tools or not facts.reported.issuperset(facts.changes.tests)
+        has_edits = facts.old_paths or facts.changes.reformatted.intersection(facts.changes.tests)
+        has_other_changes = has_edits or facts.test_tools or not facts.reported.issuperset(facts.changes.tests)
         if has_other_changes or self._check.only or self._languages != {"python"}:  # elsewhere, `it.only` hides tests
             return without_fix
         changed = set(without_fix.only[name])

@@ -23,6 +23,7 @@ Kind = Literal[
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
     "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
     "old_tests_not_compared", "installed_environment", "installed_may_be_old", "build_may_be_old", "uncommitted_work",
+    "no_verdict", "still_skipped",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
 Omission = Literal["bottom", "side", "overflow", "frame", "loading"]
@@ -52,6 +53,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "setup_reused": ("note", "Setup was not run again, since the change does not seem to affect what it installs"),
     "check_passes": ("good", "{check} passes"),
     "check_fails": ("failure", "{check} fails"),
+    "no_verdict": ("failure", "{check} gives no verdict"),
     "check_killed": ("failure", "{check} did not finish: {reason}"),
     "check_excused": ("note", "{check}: {number} {tests_pass}{skipped}, and every failing test also fails on {base}"),
     "base_passes": ("good", "{check} passes on {base}"),
@@ -77,6 +79,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "passes_either_way": ("note", "No test newly fails without the fix, with the changed test files ({paths})"),
     "new_tests_pass": ("note", "New or changed: {tests} {passes}, and {was} not tried on {base}"),
     "new_tests_skipped": ("warning", "New or changed: {tests} {is} skipped, or expected to fail"),
+    "still_skipped": ("note", "Changed: {tests} {was} already skipped on {base}, or expected to fail"),
     "lines_run": ("good", "Tests cover {number} of {total} changed {lines}"),
     "lines_partly_measured": ("note", "Tests cover {number} of {total} changed {lines}; the rest is not measured"),
     "lines_on_import": ("note", "The changed code in {paths} runs on import, so its coverage shows nothing"),
@@ -132,7 +135,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     ),
     "ended_early": ("warning", "{check} exits with 0, but has ended before all its tests had run"),
     "run_unexplained": ("warning", "{check} has a result that no other run explains: {reason}"),
-    "report_unread": ("warning", "Only the exit code of {check} counts, and not its test report: {reason}"),
+    "report_unread": ("warning", "{check} has no usable test report, and may have ended early: {reason}"),
     "base_unobserved": ("note", "{check} has no result on {base}: {reason}"),
     "new_tests_unobserved": ("note", "It is not known whether the new tests fail without the fix: {reason}"),
     "old_tests_unobserved": ("warning", "It is not known whether the previous version of {paths} passes: {reason}"),

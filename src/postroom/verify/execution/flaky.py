@@ -70,6 +70,14 @@ def resolve_doubt(doubtful: CheckResult, plain: CheckResult) -> CheckResult:
     return best_of(plain, doubtful)
 
 
+def after_repeat(first: CheckResult, second: CheckResult) -> CheckResult:
+    """Like `best_of`, unless the second run has left out a failing file, as a wrapper's cache does."""
+    failed = {case.file for case in _cases(first) if case.outcome in ("failed", "error")}
+    if not failed <= {case.file for case in _cases(second)} | {""}:
+        return first
+    return best_of(first, second)
+
+
 def count_failures(result: CheckResult) -> Counter[tuple[str, str, str]]:
     """Count the failed cases by file, function and the way in which they fail."""
     cases = [case for case in _cases(result) if case.outcome in ("failed", "error")]

@@ -115,6 +115,13 @@ class Verifier(RecipeExecutor):
         self.store(commit, verification, only)
         return verification
 
+    def verify_again(self, commit: str, *, name: str, only: Selection) -> Verification:
+        """Repeat checks whose results may be stored. Each further comparison of that commit gets the same repeat."""
+        key = digest("again", [self.key(commit, check, files) for check, files in only.items()])
+        verification = self.results.get(key) or self.run(commit, name=name, only=only)
+        self.results.hold(key, verification)
+        return verification
+
     def warm_caches(self, base: str) -> None:
         """Run the base's commands without their tests, where that saves later changes a download or a build."""
         if self.workspace.wants_base_check(base):

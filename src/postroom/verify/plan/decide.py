@@ -9,8 +9,12 @@ from dataclasses import replace
 
 from postroom.verify.evidence import blindness
 from postroom.verify.evidence.comparison import Comparison
+from postroom.verify.evidence.judgement import judge_check
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.evidence.tally import Tally
+from postroom.verify.execution.check_command import MAX_REPEATED_FILES
+from postroom.verify.execution.executor import Selection
+from postroom.verify.outcome import Outcome
 from postroom.verify.recipes.recipe import covers
 from postroom.verify.runs import Run, Tree, find_finished
 
@@ -26,9 +30,14 @@ def next_run(seen: Observations, *, wants_evidence: bool) -> Run | None:
 
 def _list_runs(seen: Observations, *, wants_evidence: bool) -> Iterator[Run]:
     facts = seen.facts
+    if not facts.compare:  # only the base shows whether the change keeps the tests from running
+        yield _on_whole_base(seen, _list_gaps(seen))
     if not (facts.compare and facts.head.results):
         return
     yield from _explain_failures(seen)
+    if not facts.is_kept_apart:
+        for name in facts.head.failures:
+            yield from _confirm_failure(seen, name)
     if seen.failed:
         yield from _compare_with_base(seen)
         return
@@ -51,15 +60,45 @@ def _explain_failures(seen: Observations) -> Iterator[Run]:
     They run whole, since a test that fails only for lack of the others excuses nothing.
     """
     head = seen.facts.head
-    with_gaps = [name for name, comparison in seen.comparisons.items() if comparison.head.gap]
-    yield _on_whole_base(seen, [*head.failures, *with_gaps])
+    yield _on_whole_base(seen, [*head.failures, *_list_gaps(seen)])
     if head.is_clean:  # there the commands have gone on after failed tests
         return
     for name, result in head.failures.items():
-        if result.hides_failure:  # nothing has stopped its command
+        if result.is_runner_alone:  # nothing has stopped its command
             continue
         if result.is_watched and result.has_failed_tests and seen.comparisons[name].has_only_old_failures:
             yield Run(Tree.PAST_OLD_FAILURES, {name: ()})
+
+
+def _list_gaps(seen: Observations) -> list[str]:
+    """Return the checks that exit with 0, but whose tests were not seen to pass."""
+    return [name for name, comparison in seen.comparisons.items() if comparison.head.gap]
+
+
+def _confirm_failure(seen: Observations, name: str) -> Iterator[Run]:
+    """Before the change is blamed, see its failure again after the base. Another process may have held a port.
+
+    The failing files are enough if one of their tests fails again. Otherwise the whole check decides.
+    """
+    comparison = seen.comparisons[name]
+    result = comparison.head.result
+    is_confirmed = any(run.is_whole_repeat and name in run.only for run, _, _ in seen.history)
+    may_be_accident = result.step == "check" and not (result.diagnostics or result.command.was_cut_off)
+    if is_confirmed or not may_be_accident or judge_check(comparison).outcome is not Outcome.FAILED:
+        return
+    order = list(seen.head.results)
+    tally = comparison.head.tally
+    failing = (tally.failing - comparison.old_failures) | tally.unloaded_files if tally else set()
+    files = sorted({test.file for test in failing} - {""})[:MAX_REPEATED_FILES]
+    if files and result.is_watched:
+        needed: Selection = dict.fromkeys(seen.head.with_prerequisites([name], order), ())
+        narrowed = Run(Tree.AGAIN, {**needed, name: files})
+        yield narrowed
+        again = find_finished(seen.history, narrowed).results.get(name)
+        counted = seen.facts.count(again.report) if again and again.report else None
+        if counted and failing & (counted.failing | counted.unloaded_files):
+            return
+    yield Run(Tree.AGAIN, dict.fromkeys(order[: order.index(name) + 1], ()))  # an earlier check may be the cause
 
 
 def _compare_with_base(seen: Observations) -> Iterator[Run]:

@@ -38,6 +38,7 @@ def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *,
         recipe=verifier.recipe,
         head=replace(head, results=reveal(head.results)),
         compare=compare,
+        is_kept_apart=verifier.shell.isolation.keeps_apart,
         changes=changes,
         diff=DiffReading(changes, verifier.recipe),
         has_fix=changes.has_fix(),
@@ -108,6 +109,8 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
 
     results = facts.head.results
     verifier = verifier.past_failed_tests({name: results[name] for name, files in run.only.items() if not files})
+    if run.tree is Tree.AGAIN:
+        return verifier.verify_again(commit, name=run.tree, only=run.only).results
     if run.tree in (Tree.COVERAGE, Tree.COVERAGE_OF_FILES):
         [check] = [check for check in facts.recipe.checks if check.name in run.only]
         wanted = list_measurable(facts.sources)

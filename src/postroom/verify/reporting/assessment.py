@@ -13,11 +13,12 @@ from postroom.verify.evidence.check_findings import CheckFindings
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.diff_findings import about_diff
 from postroom.verify.evidence.files import FileEntry, account_test_files
-from postroom.verify.evidence.judgement import Judgement, judge
+from postroom.verify.evidence.judgement import Judgement, judge, judge_check
 from postroom.verify.evidence.leftovers import about_leftovers
 from postroom.verify.evidence.line_findings import about_lines
 from postroom.verify.evidence.model import Finding, is_unchecked
 from postroom.verify.evidence.observations import Observations
+from postroom.verify.model import Verification
 from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.recipe import covers, is_checked
 from postroom.verify.reporting.report import ChangeReport, RunEntry, TestEntry
@@ -57,10 +58,23 @@ class Assessment:
     def outcome(self) -> Outcome:
         return self._judgement.outcome
 
+    def outcome_of(self, check: str) -> Outcome:
+        return judge_check(self._seen.comparisons[check]).outcome
+
     @property
     def cause(self) -> Cause | None:
         """The kind of the obstacle, if there is no verdict."""
         return self._judgement.cause
+
+    @property
+    def blames_change(self) -> bool:
+        """Whether the author has something to fix: a failure, or whatever keeps the checks from a verdict."""
+        return self.outcome is Outcome.FAILED or self.cause is Cause.CHANGE
+
+    @property
+    def verification(self) -> Verification:
+        """The results on the change, with what their repeats have shown."""
+        return self._head
 
     @property
     def has_passed(self) -> bool:
@@ -79,20 +93,11 @@ class Assessment:
             return self._describe_shared_state(comparison)
         base = self._facts.change.base.name
         for finding in self._sanitize(CheckFindings(comparison).verdict()):
-            if finding.kind == "report_unread" == comparison.head.gap:
-                return f"{finding.check or 'the check'} exits with 0, but has no whole test report: {finding.reason}"
             if finding.kind in ("check_killed", comparison.head.gap):
                 return finding.describe()
             if finding.kind == "check_fails" and finding.reason:
                 return f"also on {base}, {finding.reason}"
         return f"the failing checks do not pass on {base} either, so the change cannot be judged"
-
-    @property
-    def has_new_failures(self) -> bool:
-        linters = [comparison.linter for comparison in self._failed if comparison.linter]
-        if any(linter.new or linter.unclear_files for linter in linters):
-            return True
-        return any(finding.kind in ("new_failures", "different_failures") for finding in self._check_findings)
 
     @property
     def is_worse_than_base(self) -> bool:
@@ -137,9 +142,10 @@ class Assessment:
 
     def verdict(self) -> list[Finding]:
         """Return the findings that decide whether the commit passes. For a failure, these are all that there are."""
+        findings = [*self._check_findings, *self._about_no_verdict()]
         if not self._failed:
-            return self._sanitize(self._check_findings)
-        findings = [*self._check_findings, *about_leftovers(self._seen, self._check_findings), *self._diff_findings]
+            return self._sanitize(findings)
+        findings += [*about_leftovers(self._seen, self._check_findings), *self._diff_findings]
         if self._is_compared and not is_unchecked(findings):
             findings.append(Finding("not_examined"))
         return self._sanitize(findings)
@@ -148,7 +154,7 @@ class Assessment:
         """Return all findings, with the caller's `caveats` about a pass."""
         if self._failed:
             return self.verdict()
-        return self._sanitize([*self._observed_findings, *caveats, *self._diff_findings])
+        return self._sanitize([*self._observed_findings, *self._about_no_verdict(), *caveats, *self._diff_findings])
 
     def report(self) -> ChangeReport:
         """Return the evidence, with the status of each changed line, test and test file."""
@@ -175,6 +181,10 @@ class Assessment:
         deciding = self._seen.comparisons.get(self._judgement.check)
         if deciding and deciding.head.gap:
             explanations.append(deciding.head.output)
+        if self.cause is Cause.CHANGE:
+            explanations.append(
+                f"The tests run to their end on {self._facts.change.base.name}, so the change is the cause."
+            )
         return "\n\n".join(dict.fromkeys(filter(None, explanations)))
 
     @cached_property
@@ -185,17 +195,28 @@ class Assessment:
             return Judgement(Outcome.NO_VERDICT, Cause.OTHER)
         return judgement
 
+    def _about_no_verdict(self) -> list[Finding]:
+        """Say so, unless a check simply fails on the base too. If no test has run, a warning has the reason."""
+        if self.outcome is not Outcome.NO_VERDICT:
+            return []
+        comparison = self._seen.comparisons.get(self._judgement.check)
+        if comparison and comparison.head.gap:
+            return [Finding("no_verdict", check=comparison.check)]
+        if not comparison or self.cause is Cause.SHARED_STATE:
+            return [Finding("no_verdict", check=self._judgement.check, reason=self.obstacle)]
+        return []
+
     def _describe_shared_state(self, comparison: Comparison) -> str:
         base = self._facts.change.base.name
         on_base = comparison.base_tally
-        subject = "the check"
+        where = ""
         if on_base and on_base.failing:
-            subject = self._sanitize_text(some_of(sorted(on_base.names(on_base.failing))))
+            where = f", in {self._sanitize_text(some_of(sorted(on_base.names(on_base.failing))))}"
         if comparison.has_machine_changed:
-            observation = f"{base} now fails in the same way ({subject}), although it has passed before"
+            observation = f"{base} has passed before, and now fails in the same way{where}"
         else:
-            observation = f"{base} fails in the same way as the new tests ({subject})"
-        return f"{observation}, so the suspect is shared state, such as a database or a port"
+            observation = f"{base} fails in the same way as the new tests{where}"
+        return f"{observation}. The suspect is shared state, such as a database or a port"
 
     @cached_property
     def _lines(self) -> list[FileLines]:

@@ -151,6 +151,6 @@ def _gist_of(finding: Finding) -> str:
     return f"{finding.count:,} {checks} of CI did not run here"
 
 
-def _rank(finding: Finding) -> tuple[int, bool, bool]:
+def _rank(finding: Finding) -> tuple[int, bool, bool, bool]:
     is_routine = finding.is_minor or finding.kind == "passes_either_way"
-    return list(MARKS).index(finding.level), finding.kind not in VERDICTS, is_routine
+    return list(MARKS).index(finding.level), finding.kind != "no_verdict", finding.kind not in VERDICTS, is_routine
