@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import subprocess
 import sys
 import time
@@ -114,7 +115,7 @@ def start_checker(
         shell.wait(TIMEOUT_S)
         checker = read_process(int(shell.stdout.readline()))
         if checker is None:
-            raise Unavailable("the checker did not start", hint=f"cat {log}")
+            raise Unavailable("the checker did not start", hint=shlex.join(["cat", str(log)]))
         _register(launch, checker.id)
         shell.stdin.write(json.dumps(asdict(launch)) + "\n")
     return launch

@@ -1,6 +1,7 @@
 """Start and stop a daemon that belongs to no terminal and no project."""
 
 import os
+import shlex
 import signal
 import subprocess
 import sys
@@ -86,7 +87,8 @@ def stop() -> bool:
 def _spawn(data: Path) -> Process | None:
     settings = load_settings({})
     if settings.data.resolve() != data.resolve():
-        raise Invalid(f"{settings.config} names another data folder", hint=f"export POSTROOM_DATA={settings.data}")
+        hint = f"export POSTROOM_DATA={shlex.quote(str(settings.data))}"
+        raise Invalid(f"{settings.config} names another data folder", hint=hint)
     if settings.runner:
         output.warn("your runners get no API keys from this shell. If they need one: postroom service install")
     log = data / LOG

@@ -112,7 +112,7 @@ def move(database: str, replace: bool) -> None:
     set_database(settings.config, url)
     _report(counts, url)
     if variable := settings.origin.get("database"):
-        output.next_steps(f"export {variable}='{url}'  # it still names the old database")
+        output.next_steps(f"export {variable}={shlex.quote(url)}  # it still names the old database")
 
 
 def _to_url(file: Path) -> str:

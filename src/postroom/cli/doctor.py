@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -173,7 +174,7 @@ def privacy() -> Iterator[Finding]:
     folder = data_folder()
     is_private = not folder.stat().st_mode & 0o077
     what = f"{'only you' if is_private else 'other users'} can read {folder}"
-    yield Finding("privacy", is_private, what, f"chmod 700 {folder}")
+    yield Finding("privacy", is_private, what, shlex.join(["chmod", "700", str(folder)]))
 
 
 def _configured_runners() -> list["Runner"]:

@@ -67,7 +67,8 @@ def list_issues(repository: str | None, limit: int | None, cursor: str | None) -
         page, "\n\n".join(tables) or "Postroom has not worked on any issue yet. Run `postroom init`, and label one."
     )
     if page["next_cursor"] and not output.as_json():
-        click.echo(f"For older issues: postroom issues list --cursor '{output.clean(page['next_cursor'])}'", err=True)
+        cursor = shlex.quote(output.clean(page["next_cursor"]))
+        click.echo(f"For older issues: postroom issues list --cursor {cursor}", err=True)
 
 
 @issues.command()

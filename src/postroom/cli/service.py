@@ -36,11 +36,12 @@ class Unit(NamedTuple):
 def find_unit() -> Unit:
     if sys.platform == "darwin":
         file = Path.home() / "Library/LaunchAgents/postroom.plist"
+        path = shlex.quote(str(file))
         return Unit(
             file,
-            start=f"launchctl unload '{file}'; launchctl load -w '{file}'",
-            stop=f"launchctl unload -w '{file}'",
-            resume=f"launchctl load '{file}'; launchctl start postroom",
+            start=f"launchctl unload {path}; launchctl load -w {path}",
+            stop=f"launchctl unload -w {path}",
+            resume=f"launchctl load {path}; launchctl start postroom",
             show_log="tail ~/Library/Logs/postroom.log",
         )
     return Unit(

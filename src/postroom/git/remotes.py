@@ -1,6 +1,7 @@
 """Identify a repository by its remotes, and fetch what a run starts from."""
 
 import re
+import shlex
 import time
 from contextlib import suppress
 from fnmatch import fnmatchcase
@@ -132,7 +133,8 @@ def check_name(git: Repository, branch: str, listing: BranchListing) -> list[str
         tracking = f"refs/remotes/{remote}/{name}"
         branch_tracking = f"refs/remotes/{remote}/{branch}"
         if ref in present:
-            raise RepositoryError(f"{problem} in {git.folder}. Rename that: git branch -m {name} {name}-old")
+            rename = shlex.join(["git", "branch", "-m", name, f"{name}-old"])
+            raise RepositoryError(f"{problem} in {git.folder}. Rename that: {rename}")
         if listing.on_remote is None or branch_tracking in present:
             continue
         if name in listing.on_remote:

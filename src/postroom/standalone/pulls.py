@@ -1,6 +1,7 @@
 """Fetch a pull request with the user's own git. No branch or other ref of the clone moves."""
 
 import re
+import shlex
 from collections.abc import Callable
 from urllib.parse import urlsplit
 
@@ -66,7 +67,7 @@ def _fetch(git: Repository, remote: str, *refs: str) -> str:
         commit, _, ref = line.partition("\t")
         if ref in refs:
             if failures := remotes.fetch(git, remote, "--refmap=", commit):
-                raise CannotCheck(failures[0], hint=f"git fetch {remote} {ref}")
+                raise CannotCheck(failures[0], hint=shlex.join(["git", "fetch", remote, ref]))
             return commit
     return ""
 

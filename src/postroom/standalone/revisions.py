@@ -1,5 +1,6 @@
 """Find the two commits that the user means."""
 
+import shlex
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -109,5 +110,5 @@ def _require_change(git: Repository, revisions: Revisions, *, is_local: bool) ->
 def _refuse_shallow(git: Repository, missing: str) -> None:
     if (git.git_dir / "shallow").exists():
         remote = pulls.main_remote(git) or "origin"
-        hint = f"git fetch --unshallow {remote} '+refs/heads/*:refs/remotes/{remote}/*'"
+        hint = shlex.join(["git", "fetch", "--unshallow", remote, f"+refs/heads/*:refs/remotes/{remote}/*"])
         raise CannotCheck(f"this clone is shallow, and lacks {missing}", hint=hint)

@@ -1,6 +1,7 @@
 """`postroom setup` of release 0.1: an MCP server entry with its own token, for the user or for one project."""
 
 import json
+import shlex
 import shutil
 from importlib.resources import files
 from pathlib import Path
@@ -86,7 +87,8 @@ def _configure(program: AgentProgram, flags: dict[str, bool]) -> Json:
     variable = f"POSTROOM_{program.command.upper()}_TOKEN"
     entry, steps = None, []
     if flags["http"] and not flags["remove"]:
-        entry, steps = _http_entry(program, variable), [f"export {variable}=\"$(cat '{token.file}')\""]
+        entry = _http_entry(program, variable)
+        steps = [f'export {variable}="$(cat {shlex.quote(str(token.file))})"']
     elif not flags["remove"]:
         entry = _stdio_entry(program, token, channel=flags["channel"])
     if flags["write"]:

@@ -5,6 +5,7 @@ import logging
 import os
 import random
 import re
+import shlex
 import time
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
@@ -153,7 +154,8 @@ class PostgreSQL:
                     connection.timeout_s = Connection.timeout_s
             except errors.InsufficientPrivilege as error:
                 role = connection.info.user
-                hint = f'let its owner run: psql {connection.info.dbname} -c "grant create on schema public to {role}"'
+                grant = f'grant create on schema public to "{role}"'
+                hint = f"let its owner run: {shlex.join(['psql', connection.info.dbname, '-c', grant])}"
                 raise Unavailable(f"{role} may not create tables: {error.diag.message_primary}", hint=hint) from None
             except psycopg.ProgrammingError as error:  # another program has a table of the same name, say
                 hint = "use an empty database of PostgreSQL 14 or newer: createdb -E UTF8 postroom"

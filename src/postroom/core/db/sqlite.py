@@ -3,6 +3,7 @@
 import asyncio
 import fcntl
 import os
+import shlex
 from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
@@ -246,7 +247,7 @@ def lock_shared(path: Path) -> Any:
         acquire_lock(file.fileno(), timeout_s=LOCK_TIMEOUT_S, shared=True)  # `lock` holds it only for an instant
     except TimeoutError as error:
         file.close()
-        raise Unavailable(f"{path} cannot be opened: {error}", hint=f"lsof {file.name}") from None
+        raise Unavailable(f"{path} cannot be opened: {error}", hint=shlex.join(["lsof", file.name])) from None
     return file
 
 

@@ -85,7 +85,7 @@ class _StepLister:
 
     def _in_package(self, program: str, arguments: list[str]) -> list[str]:
         if program in ("run-s", "npm-run-all") and all(name in self._scripts for name in arguments):
-            return [f"npm run {name}" for name in arguments]
+            return [shlex.join(["npm", "run", name]) for name in arguments]
         if arguments and arguments[0] in ("run", "run-script"):
             arguments = arguments[1:]
         name, *passed = arguments or [""]
