@@ -92,6 +92,19 @@ def is_verify_offered(user):
 
 
 @pytest.mark.parametrize("program", COMMANDS)
+def test_a_limited_token_reaches_the_tools(user, program):
+    user.model.script = [("list_todos", {}), "That is all."]
+    user.ask("todo create payroll Salaries")
+    user.ask("todo create inbox Tax")
+    token = user.ask("token create limited --queue inbox")["token"]
+    user.open(f"POSTROOM_TOKEN={token} postroom run --yes --name ann -- {COMMANDS[program]}")
+
+    listed = answer_to(user, 0)
+    assert "Tax" in listed
+    assert "Salaries" not in listed
+
+
+@pytest.mark.parametrize("program", COMMANDS)
 def test_a_false_claim_is_an_error_and_the_fixed_one_is_done(user, program):
     user.model.script = [CLAIM, shell(program, f"{TAX}; {BREAK}"), COMPLETE, shell(program, FIX), VERIFY, COMPLETE]
     user.model.script.append("It is built.")

@@ -59,6 +59,8 @@ def _ask(path: str, body: bytes) -> bytes:
     """Return the body of the daemon's answer; raise OSError if it refused."""
     data = os.environ["POSTROOM_DATA"]
     token = os.environ.get("POSTROOM_TOKEN", "").strip()
+    if not token and "POSTROOM_OWN_LOGIN" in os.environ:
+        raise PermissionError("the agent program has withheld its token")
     token = token or os.read(os.open(f"{data}/admin-token", os.O_RDONLY), 1000).decode("utf-8-sig").strip()
     head = [f"POST {path} HTTP/1.1", "host: localhost", "connection: close", f"authorization: Bearer {token}"]
     variables = [f"PPID={os.getppid()}"]

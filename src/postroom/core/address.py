@@ -1,17 +1,15 @@
-"""Where the daemon keeps its things, and how a program on this machine finds it."""
+"""How a program on this machine finds the daemon."""
 
 import os
-import sys
 from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import quote, urlsplit
 
+from postroom.core import caller
+from postroom.core.data_folder import DATA_FOLDER as DATA_FOLDER
+from postroom.core.data_folder import data_folder as data_folder
 from postroom.core.files import expand_path, read_text
 
-if sys.platform == "darwin":
-    DATA_FOLDER = Path.home() / "Library/Application Support/postroom"
-else:
-    DATA_FOLDER = Path(os.environ.get("XDG_DATA_HOME") or Path.home() / ".local/share", "postroom")
 SOCKET = "postroom.sock"
 TERMINAL_SOCKET = "terminal.sock"
 ADMIN_TOKEN = "admin-token"
@@ -42,11 +40,6 @@ class Daemon(NamedTuple):
         return {"authorization": f"Bearer {self.token.strip()}", "content-type": "application/json", **agent}
 
 
-def data_folder() -> Path:
-    """Return the folder of POSTROOM_DATA, or else this user's."""
-    return expand_path(_variable("POSTROOM_DATA") or DATA_FOLDER)
-
-
 def short_temporary_root() -> Path:
     """Return the place for temporary folders that hold a socket. The default one of macOS is too long for that."""
     import tempfile  # few commands need it
@@ -62,15 +55,30 @@ def find_daemon(url: str | None = None) -> Daemon:
 
     `url` names another daemon, which gets the local admin token only if it is on this machine.
     """
-    data = data_folder()
-    file = data / ADMIN_TOKEN
     url = url and url.strip()
-    has_token = (not url or _is_local(url)) and not _variable("POSTROOM_TOKEN") and file.exists()
+    address = url or _variable("POSTROOM_URL")
+    token = _variable("POSTROOM_TOKEN")
+    if not token and (not url or _is_local(url)):
+        address, token = _find_login(address)
     return Daemon(
-        url=url or _variable("POSTROOM_URL") or f"unix:{data / SOCKET}",
-        token=read_text(file).strip() if has_token else _variable("POSTROOM_TOKEN"),
-        agent=_variable("POSTROOM_AGENT") or None,
+        url=address or f"unix:{data_folder() / SOCKET}", token=token, agent=_variable("POSTROOM_AGENT") or None
     )
+
+
+def _find_login(url: str) -> tuple[str, str]:
+    """Return the URL and the token for a process without POSTROOM_TOKEN. An agent with a token is never the admin."""
+    data = data_folder()
+    program = caller.find_program_environment()
+    if program:
+        program_url = program.get("POSTROOM_URL", "").strip()
+        program_data = expand_path(program.get("POSTROOM_DATA", "").strip() or DATA_FOLDER)
+        has_own_daemon = _variable("POSTROOM_DATA") and data.resolve() != program_data.resolve()
+        if not has_own_daemon:  # which a project's tests may have started
+            return url or program_url or f"unix:{program_data / SOCKET}", program["POSTROOM_TOKEN"].strip()
+    elif _variable(caller.HAS_OWN_LOGIN):  # a sandbox hides the program
+        return url, ""
+    file = data / ADMIN_TOKEN
+    return url, read_text(file).strip() if file.exists() else ""
 
 
 def _is_local(url: str) -> bool:

@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from urllib.parse import quote, urlencode
 
-from postroom.core.process import Process, inspection_errors, lineage, read_directory, read_process
+from postroom.core.process import Process, inspection_errors, lineage, read_directory, read_environment, read_process
 from postroom.core.repository import find_repository, find_root, repository_name
 
 STILL_RUNNING = "postroom/running"
@@ -38,6 +38,8 @@ LAUNCH = "POSTROOM_LAUNCH_ID"
 """Set by `postroom run`, as PID-RANDOM. Tells an inherited POSTROOM_AGENT from one that the user has set."""
 ASKS_PERMISSION = "POSTROOM_ASKS_PERMISSION"
 """Set by `postroom run` for a Claude Code with permission prompts. Its hooks say that only from the first prompt on."""
+HAS_OWN_LOGIN = "POSTROOM_OWN_LOGIN"
+"""Set by `postroom run` for an agent with a token. Programs that hide secrets by their names let this one through."""
 
 started_by: int | None = None
 """The process that started this one, if it must be an agent program although nobody knows its name."""
@@ -87,7 +89,27 @@ def become_agent(program: str) -> None:
     for variable in (*SESSIONS, ASKS_PERMISSION):
         os.environ.pop(variable, None)
     os.environ[LAUNCH] = f"{os.getpid()}-{os.urandom(8).hex()}"
+    if os.environ.get("POSTROOM_TOKEN", "").strip():
+        os.environ[HAS_OWN_LOGIN] = "1"
     headers.cache_clear()
+
+
+def find_program_environment() -> dict[str, str]:
+    """Return the variables of the nearest agent program above this process that has a token, or else none.
+
+    Some programs keep variables such as POSTROOM_TOKEN from their MCP servers and commands.
+    """
+    return _find_program_environment(os.getppid(), started_by, os.environ.get(LAUNCH, ""))
+
+
+@cache
+def _find_program_environment(parent: int, starter: int | None, launch: str) -> dict[str, str]:
+    for process in lineage(read_process(parent)):
+        if program_name(process) or process.pid == starter or launch.startswith(f"{process.pid}-"):
+            variables = read_environment(process.pid)
+            if variables.get("POSTROOM_TOKEN", "").strip():
+                return variables
+    return {}
 
 
 def identify(parent: int, here: str, environment: Mapping[str, str]) -> tuple[list[str], str, str]:

@@ -8,7 +8,7 @@ import os
 import re
 from pathlib import Path
 
-from postroom.core.address import data_folder
+from postroom.core.data_folder import data_folder
 from postroom.core.files import EncodingError, read_text
 from postroom.errors import Invalid
 

@@ -83,6 +83,22 @@ def read_directory(pid: int) -> str | None:
         return None
 
 
+def read_environment(pid: int) -> dict[str, str]:
+    """Return the variables with which a process was started, or none if they cannot be read."""
+    if _has_proc():
+        try:
+            entries = os.fsdecode((PROC / f"{pid}/environ").read_bytes()).split("\0")
+        except OSError:
+            return {}
+        return dict(entry.split("=", 1) for entry in entries if "=" in entry)
+    import psutil
+
+    try:
+        return psutil.Process(pid).environ()
+    except inspection_errors():
+        return {}
+
+
 def inspection_errors() -> tuple[type[Exception], ...]:
     """Return what psutil raises if it cannot read a process's arguments or environment.
 

@@ -139,7 +139,7 @@ async def test_no_route_shows_or_changes_another_queue(post, person, ann):
         treatments = {}
         before = await read_rows(post)
         writes = await count_writes(post)
-        for call in await list_all_calls(post, [*things, things[0] | {"queue": "other"}]):
+        for call in await list_all_calls(post, [*things, things[0] | {"queue": "other", "name": "wages"}]):
             status, text = await send(limited.http, call, {"origin": "http://localhost"})
             assert status < 500, (call, text)
             assert [mark for mark in marks if mark in text and mark not in call.path + call.body] == [], (call, text)
