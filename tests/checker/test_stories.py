@@ -96,10 +96,8 @@ def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):
         (f"{feature('tax')}; {BREAK}", CHECK, feature("fee"), "old_failures", "1 in all: Cart"),
         (":", "no-such-runner", feature("fee"), "unchecked", "no-such-runner"),
         (":", "true", feature("fee"), "unchecked", "although every source file is broken"),
-        (":", CHECK, f"{SKIP}; echo >> src/cart.py", "unchecked", "ran no test"),
-        (":", CHECK, "echo 'import os; total = lambda _: os._exit(0)' > src/cart.py", "unchecked", "is cut off"),
     ],
-    ids=["nothing", "old failure", "no runner", "no tests", "all skipped", "early exit"],
+    ids=["nothing", "old failure", "no runner", "no tests"],
 )
 def test_what_was_not_seen_to_pass_is_done_but_never_green(team, before, check, change, verdict, summary):
     sh(team.clone, before)
@@ -113,12 +111,35 @@ def test_what_was_not_seen_to_pass_is_done_but_never_green(team, before, check, 
     assert not work["is_tested"]
 
 
+@pytest.mark.parametrize(
+    ("change", "reason"),
+    [
+        (f"{SKIP}; echo >> src/cart.py", "ran no test"),
+        ("echo 'import os; total = lambda _: os._exit(0)' > src/cart.py", "is cut off"),
+    ],
+    ids=["all skipped", "early exit"],
+)
+def test_a_change_that_keeps_the_tests_from_running_is_sent_back(team, change, reason):
+    ann = team.start("ann")
+    id = team.create("Work")
+    ann.claim(id)
+    ann.do(change)
+    assert reason in ann.is_sent_back(id)
+    assert team.show(id)["work"]["verdict"] == "failed"
+
+
+def test_a_missing_program_is_named_at_the_launch_and_in_status(team):
+    ann = team.start("ann", check="pytset")
+    assert "warning: the check does not work: there is no program pytset" in ann.greeting
+    assert "the check of ann gives no verdict: there is no program pytset" in team.run("status")
+
+
 def test_a_command_that_hides_the_exit_code_still_sends_a_failure_back(team):
     ann = team.start("ann", check=f"{CHECK} 2>&1 | tail")
     id = team.create("Work")
     ann.claim(id)
     ann.do(BREAK)
-    assert "test_total fails, although" in ann.is_sent_back(id)
+    assert "test_total fails; the check passes on the starting commit" in ann.is_sent_back(id)
 
 
 def test_a_skipped_test_is_a_warning_in_the_creators_notice(team):

@@ -1,50 +1,59 @@
 """Run the user's command on a submission, as `postroom verify --local` would."""
 
+import errno
+import os
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from postroom.checker.launch import Launch
+from postroom.checker.pauses import PAUSES_S, pause_repeatedly
 from postroom.checker.submission import Submission
+from postroom.checker.track_record import TrackRecord
 from postroom.core.check_requests import MARKER
-from postroom.detect.remedies import find_error
 from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
 from postroom.sandbox.cleanup import Marker
-from postroom.sandbox.model import Interrupted
+from postroom.sandbox.model import CommandResult, Interrupted
 from postroom.standalone.local_copy import LocalCopy
 from postroom.standalone.local_folder import lock_local_folder, take_turn_to_test
+from postroom.verify.causes import find_cause
 from postroom.verify.change_check import ChangeToCheck, check_change
 from postroom.verify.execution.hangs import hang_limit_s
 from postroom.verify.execution.verifier import Verifier
+from postroom.verify.mutation import find_sources
+from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.reporting.report import ChangeReport
 
 REUSE_S = 600
 """How long a result serves for the same files and packages. The tests may also depend on services."""
-_NO_PROOF = ("no_test_ran", "ended_early", "report_unread")
-"""With these warnings, the exit code 0 does not show that the tests pass."""
+_PORT_IS_HELD = os.strerror(errno.EADDRINUSE).lower()
 
 
 @dataclass(frozen=True, kw_only=True)
 class Result:
     """What the runs on a submission have shown."""
 
+    outcome: Outcome | None = None
+    """None if nothing had to run, or if a turn has no failure."""
     report: ChangeReport | None = None
-    has_new_failure: bool = False
+    cause: Cause | None = None
     obstacle: str = ""
     """Why there is no verdict."""
+    is_expected_to_work: bool = False
+    """There is no verdict, although the command has worked here, or only lacks a port that another process holds."""
+    may_be_temporary: bool = False
+    """A later run may show more, since a neighbour may hold a port or a database."""
     needs_ignored: bool = False
     """The tests fail without the ignored files that were made during the work."""
     warnings: list[str] = field(default_factory=list)
 
     @property
-    def passes(self) -> bool:
-        """The tests were seen to pass, and not only apart from old failures."""
-        kinds = {finding.kind for finding in self.report.findings} if self.report else set()
-        return "check_passes" in kinds and "ignored_failures" not in kinds and not self.obstacle
+    def blames_change(self) -> bool:
+        return self.outcome is Outcome.FAILED or self.cause is Cause.CHANGE
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,16 +77,41 @@ class CheckRunner:
 
     def __init__(self, launch: Launch) -> None:
         self._launch = launch
+        self._record = TrackRecord(
+            Path(launch.sandbox.data), Path(launch.root), subfolder=launch.subfolder, command=launch.command
+        )
         self._longest_pass_s: float | None = None
         self._last_pass: _Run | None = None
 
     def run(self, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
-        """Return the result, or raise Interrupted."""
+        """Return the result, or raise Interrupted. No lock is held during a pause, so other agents' checks go on."""
 
         def require_wanted() -> None:
             if is_cancelled():
                 raise Interrupted("the check was withdrawn")
 
+        result = self._run_once(submission, is_cancelled, require_wanted)
+        if result.may_be_temporary:
+            for _ in pause_repeatedly(PAUSES_S, while_waiting=require_wanted):
+                result = self._run_once(submission, is_cancelled, require_wanted)
+                if not result.may_be_temporary:
+                    break
+        self._remember(result)
+        return result
+
+    def _remember(self, result: Result) -> None:
+        if result.outcome is Outcome.NO_VERDICT:
+            if result.may_be_temporary and not result.is_expected_to_work:
+                self._record.add_wait_in_vain()
+        elif result.outcome is Outcome.FAILED:
+            self._record.add_verdict(is_about_code=True)
+        elif result.report:
+            sources = find_sources([file.path for file in result.report.lines])
+            self._record.add_verdict(is_about_code=bool(sources))
+
+    def _run_once(
+        self, submission: Submission, is_cancelled: Callable[[], bool], require_wanted: Callable[[], None]
+    ) -> Result:
         root = submission.root
         with lock_local_folder(Path(self._launch.sandbox.data), root, while_waiting=require_wanted) as folder:
             if self._last_pass and self._last_pass.serves(submission, folder):
@@ -88,12 +122,12 @@ class CheckRunner:
     def _check_in(self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
         """Check the files as a clone would have them. If that fails, the work may depend on its ignored files."""
         run = self._check_copy(folder, submission, is_cancelled, omit=submission.new_ignored)
-        if submission.new_ignored and not run.result.passes:
+        if submission.new_ignored and run.result.outcome is not Outcome.PASSED:
             without = run.result
             run = self._check_copy(folder, submission, is_cancelled, omit=())
-            if run.result.passes or (without.has_new_failure and not run.result.has_new_failure):
+            if run.result.outcome is Outcome.PASSED or (without.blames_change and not run.result.blames_change):
                 run = replace(run, result=replace(run.result, needs_ignored=True))
-        if run.result.report and run.result.report.has_passed:
+        if run.result.outcome and run.result.outcome.is_accepted and not run.result.may_be_temporary:
             self._last_pass = run
         return run.result
 
@@ -133,27 +167,70 @@ class CheckRunner:
         if not command.failure:
             self._longest_pass_s = max(command.duration_s, self._longest_pass_s or 0)
 
-        if command.failure:
+        if checked.judge().outcome is not Outcome.PASSED:
+            assessments = []
             for comparison in dict.fromkeys([since_reference, change]):
                 assessment = replace(checked, change=comparison).judge()
-                if assessment.is_worse_than_base:
-                    return Result(report=assessment.report(), has_new_failure=True)
-        if not (submission.wants_evidence or checked.judge().ignored_failures):
+                if assessment.outcome is Outcome.FAILED:
+                    return Result(outcome=Outcome.FAILED, report=assessment.report())
+                assessments.append(assessment)
+            if submission.wants_evidence and assessments[0].cause is Cause.SHARED_STATE:  # a merged base has no history
+                return self._explain_no_verdict(assessments[0].report(), command, verifier, submission)
+        if not submission.wants_evidence:
             return Result()
 
         assessment = checked.examine()
         report = assessment.report()
-        if assessment.has_passed and assessment.ignored_failures:  # as with `pytest | tail`
-            return Result(report=report, has_new_failure=True)
-        if report.obstacle:
-            return Result(report=report, obstacle=f"{report.obstacle} ({find_error(command.tail) or command.failure})")
-        doubts = [finding for finding in report.findings if finding.kind in _NO_PROOF and finding.level == "warning"]
-        if doubts:
-            return Result(report=report, obstacle="; ".join(finding.describe() for finding in doubts))
-        blindness = assessment.blindness
-        if submission.has_untested_predecessor and not (command.failure or blindness):  # its code may never load
-            blindness = replace(check_change(verifier, since_reference), doubt="installed").examine().blindness
-        return Result(report=report, obstacle=blindness)
+        if report.outcome is Outcome.PASSED and submission.has_untested_predecessor:  # its code may never load
+            assessment = replace(check_change(verifier, since_reference), doubt="installed").examine()
+        if assessment.blindness and assessment.blindness == assessment.obstacle:
+            is_expected_to_work = self._record.has_seen_code and _has_worked(verifier, submission)
+            return Result(
+                outcome=Outcome.NO_VERDICT,
+                report=report,
+                cause=assessment.cause,
+                obstacle=assessment.obstacle,
+                is_expected_to_work=is_expected_to_work,
+            )
+        if report.outcome is Outcome.NO_VERDICT:
+            return self._explain_no_verdict(report, command, verifier, submission)
+        may_be_temporary = report.outcome is Outcome.OLD_FAILURES and bool(_find_port_error(report, command))
+        return Result(outcome=report.outcome, report=report, may_be_temporary=may_be_temporary)
+
+    def _explain_no_verdict(
+        self, report: ChangeReport, command: CommandResult, verifier: Verifier, submission: Submission
+    ) -> Result:
+        obstacle = report.obstacle
+        if command.was_cut_off:
+            obstacle += "; in watch mode, a command never ends"
+        port_error = _find_port_error(report, command)
+        if port_error or command.failure:
+            obstacle += f" ({port_error or find_cause(command.tail) or command.failure})"
+        is_expected_to_work = bool(port_error) or _has_worked(verifier, submission)
+        is_lasting = report.cause in (Cause.CHANGE, Cause.MISSING_PROGRAM) or command.was_cut_off
+        is_worth_waiting = is_expected_to_work or not self._record.has_waited_in_vain
+        return Result(
+            outcome=Outcome.NO_VERDICT,
+            report=report,
+            cause=report.cause,
+            obstacle=obstacle,
+            is_expected_to_work=is_expected_to_work,
+            may_be_temporary=is_worth_waiting and not is_lasting,
+        )
+
+
+def _has_worked(verifier: Verifier, submission: Submission) -> bool:
+    """Return whether the command has given a verdict where the work began, or on an ancestor."""
+    assert verifier.history
+    git = Repository(submission.root)
+    commits = {submission.base.commit, submission.reference.commit}
+    return any(verifier.history.has_given_verdict(git, commit) for commit in commits)
+
+
+def _find_port_error(report: ChangeReport, command: CommandResult) -> str:
+    """In a repository's first check, only this error of the system tells a neighbour from a project without tests."""
+    output = "\n".join([*(finding.output for finding in report.findings), command.tail])
+    return find_cause("\n".join(line for line in output.splitlines() if _PORT_IS_HELD in line.lower()))
 
 
 def _open_copy(folder: Path, submission: Submission, omit: tuple[str, ...]) -> LocalCopy:

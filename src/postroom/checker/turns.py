@@ -8,6 +8,7 @@ from postroom.checker.jobs import Jobs
 from postroom.checker.submission import Submission
 from postroom.checker.verdicts import describe_failure
 from postroom.core.check_requests import Duties, Start
+from postroom.verify.outcome import Outcome
 
 
 class TurnChecks:
@@ -70,7 +71,7 @@ class TurnChecks:
             return
         folder = AgentFolder(submission.root)
         files = folder.read_files()
-        if result.has_new_failure and folder.git.tree_of(files.commit) == submission.tree:
+        if result.outcome is Outcome.FAILED and folder.git.tree_of(files.commit) == submission.tree:
             text = describe_failure(result, f"the files in {submission.root}")
             self._connection.mail_turn_failure(self._turn, text)
         self.submission = None

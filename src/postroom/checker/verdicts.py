@@ -10,6 +10,7 @@ from postroom.core.check_requests import Handover
 from postroom.core.work import Verdict, Work, command_to_merge
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.wording import Level
+from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.reporting.advice import IS_DATA, advise
 from postroom.verify.reporting.summary import Summary
 from postroom.verify.reporting.text import render
@@ -17,7 +18,10 @@ from postroom.verify.reporting.text import render
 MAX_FAILURE_LINES = 30
 MAX_FAILURE_CHARACTERS = 3000
 _NO_OWN_WORK = "all of its files are earlier work; "
-_CANNOT_COMPARE = "the check fails on the starting commit too, and the failures cannot be compared"
+_ABOUT_SHARED_STATE = (
+    "This counts as no try. If you have changed that state, as with a migration or a server that still runs, undo that."
+    " Otherwise leave the code as it is, and ask your user to repair the state."
+)
 
 
 class Judgement(NamedTuple):
@@ -55,15 +59,17 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
     verdict, summary = _choose_verdict(submission, result, findings)
     reported = _list_lines(findings, "warning")
     warnings = [*reported, *submission.warnings, *result.warnings, *work.warnings]
-    if submission.lacking and verdict != "failed":
+    is_refused = result.blames_change or result.is_expected_to_work
+    if submission.lacking and not is_refused:
         warnings.insert(0, f"Incomplete, since {_describe_lacking(submission.lacking)}")
         verdict = "incomplete"
         summary = summary.removeprefix(_NO_OWN_WORK)
-    is_tested = result.passes and not (result.needs_ignored or submission.lacking)
+    is_tested = result.outcome is Outcome.PASSED and not (result.needs_ignored or submission.lacking)
     work = replace(work, verdict=verdict, summary=summary, warnings=warnings, is_tested=is_tested)
-    if result.has_new_failure:
+    if is_refused:
         failure = describe_failure(result, f"{work.revision}, in {work.directory}")
-        return Judgement(work, "\n".join([*submission.warnings, failure]), True, findings)
+        lines = [*submission.warnings, failure] if result.blames_change else [failure, *submission.warnings]
+        return Judgement(work, "\n".join(lines), True, findings, question=_ask_person(result, work))
 
     unreported = [warning for warning in warnings if warning not in reported]
     parts = [replace(work, warnings=unreported).describe()]
@@ -74,12 +80,19 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
 
 
 def describe_failure(result: Result, place: str) -> str:
-    """Return a new failure in a few lines."""
+    """Return a new failure, or why there is no verdict, in a few lines."""
     assert result.report
-    findings = result.report.findings
-    lines = [f"❌ {line}" for line in _list_failures(findings)]
-    ignored = "\n".join(finding.output for finding in findings if finding.kind == "ignored_failures")
-    explanation = (result.report.explanation or ignored).strip().splitlines()
+    if result.outcome is Outcome.FAILED:
+        lines = [f"❌ {line}" for line in _list_failures(result.report.findings)]
+    elif result.cause is Cause.CHANGE:
+        lines = [f"❌ {_blame_change(result)}"]
+    else:
+        lines = [f"There is no verdict: {result.obstacle}."]
+    if result.cause is Cause.SHARED_STATE:
+        lines.append(_ABOUT_SHARED_STATE)
+    explanation = result.report.explanation.strip().splitlines()
+    if result.report.obstacle:  # the first line has said that
+        explanation = [line for line in explanation if result.report.obstacle not in line]
     if len(explanation) > MAX_FAILURE_LINES:
         half = MAX_FAILURE_LINES // 2
         explanation[half:-half] = ["[…] Run the check yourself for its whole output."]
@@ -89,25 +102,40 @@ def describe_failure(result: Result, place: str) -> str:
     return "\n".join([*lines, f"Checked: {place}. {IS_DATA}", details])
 
 
-def _choose_verdict(submission: Submission, result: Result, findings: Sequence[Finding]) -> tuple[Verdict, str]:
-    if result.has_new_failure:
-        return "failed", "; ".join(_list_failures(findings))
-    if result.obstacle:
-        return "unchecked", result.obstacle
-    if result.report is None:
-        return "unchanged", "the files are as they were when the work began, so no test has run"
+def _blame_change(result: Result) -> str:
+    return f"the check gives a verdict without this change, and none with it: {result.obstacle}"
 
-    by_kind = {finding.kind: finding for finding in findings}
+
+def _ask_person(result: Result, work: Work) -> str:
+    """Return "" if the agent may be able to remove the obstacle. It may have changed the shared state itself."""
+    if result.blames_change or result.cause is Cause.SHARED_STATE:
+        return ""
+    remedy = "make sure that it tests those files to its end"
+    if result.may_be_temporary:
+        remedy = "stop whatever holds its port or database, or repair what else it lacks"
+    if result.cause is Cause.MISSING_PROGRAM:
+        remedy = "install the program that is missing"
+    return (
+        f"The work of {work.agent} got no verdict: {result.obstacle}\n"
+        f"Run `{work.check}` in {work.directory}, and {remedy}."
+    )
+
+
+def _choose_verdict(submission: Submission, result: Result, findings: Sequence[Finding]) -> tuple[Verdict, str]:
+    if result.outcome is None:
+        return "unchanged", "the files are as they were when the work began, so no test has run"
+    if result.outcome is Outcome.FAILED:
+        return "failed", "; ".join(_list_failures(findings))
+    if result.cause is Cause.CHANGE:
+        return "failed", _blame_change(result)
+    if result.outcome is Outcome.NO_VERDICT:
+        return "unchecked", result.obstacle
+
     verdict: Verdict = "passed"
     summary = "; ".join(_list_lines(findings, "good"))
-    if not result.passes:
-        old = by_kind.get("old_failures") or by_kind.get("check_excused")
-        if old is None or "rest_unobserved" in by_kind:
-            return "unchecked", _CANNOT_COMPARE
+    if result.outcome is Outcome.OLD_FAILURES:
         verdict = "old_failures"
-        summary = old.describe()
-        if old.kind == "old_failures":
-            summary = f"{old.count:,} in all: {summary}"
+        summary = _describe_old_failures(findings)
     if submission.has_own_work:
         return verdict, summary
     if submission.joins_work:
@@ -115,11 +143,18 @@ def _choose_verdict(submission: Submission, result: Result, findings: Sequence[F
     return "unchanged", _NO_OWN_WORK + summary
 
 
+def _describe_old_failures(findings: Sequence[Finding]) -> str:
+    """A linter's old findings have no test names."""
+    by_kind = {finding.kind: finding for finding in findings}
+    if old := by_kind.get("old_failures"):
+        return f"{old.count:,} in all: {old.describe()}"
+    return by_kind["check_excused"].describe()
+
+
 def _list_failures(findings: Sequence[Finding]) -> list[str]:
     if any(finding.kind == "new_failures" for finding in findings):  # `check_fails` names the old ones too
         findings = [finding for finding in findings if finding.kind != "check_fails"]
-    ignored = [finding for finding in findings if finding.kind == "ignored_failures"]
-    return _list_lines(findings, "failure") or _list_lines(ignored, "warning")
+    return _list_lines(findings, "failure")
 
 
 def _list_lines(findings: Sequence[Finding], level: Level) -> list[str]:

@@ -120,6 +120,14 @@ def test_a_package_that_may_have_no_tests_has_a_whole_record(root, runner):
     assert watched.code == 0
 
 
+@pytest.mark.parametrize("option", ["--watch", "--watchAll"])
+def test_jest_runs_once_in_spite_of_watch_mode(root, option):
+    write_tests(root, JEST, a=TAX)
+    watched = run_watched(root, f"{JEST.command} {option}")
+    assert watched.code == 0
+    assert [outcome for _, _, outcome in watched.results] == ["passed"]
+
+
 def test_a_jest_that_a_test_calls_in_its_own_process_is_left_alone(root):
     calls = "it('calls Jest', () => require('jest').runCLI({ passWithNoTests: true }, ['inner'])).timeout(0);"
     write_tests(root, MOCHA, outer=calls)
