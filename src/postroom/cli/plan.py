@@ -9,10 +9,9 @@ from postroom.cli import output
 from postroom.cli.command import QUEUE, Group, Id, remember
 from postroom.cli.output import Column, age, short
 from postroom.cli.tree import draw_tree
-from postroom.cli.work import read_work
 from postroom.core.files import decode, expand_path, normalize_newlines
 from postroom.core.plan_file import MAX_BYTES, parse, show_state
-from postroom.core.request import call
+from postroom.core.request import call, call_with_checkout
 from postroom.core.text import printable
 from postroom.errors import Invalid, NotFound, TooLarge
 
@@ -53,7 +52,7 @@ def import_plan(file: str, **options: Any) -> None:
         defaults["origin"] = file if file == "-" else printable(str(expand_path(file).resolve()))[-500:]
     new = defaults | parsed.fields | {name: value for name, value in options.items() if value}
     try:
-        found = call("POST", "/v1/plans", new)
+        found = call_with_checkout("POST", "/v1/plans", new)
     except Invalid as error:
         place = parsed.locate(error.field)
         raise Invalid(f"{place}: {error}" if place else str(error)) from None
@@ -116,16 +115,15 @@ def _read(file: str, most: int) -> str:
     return normalize_newlines(decode(data))
 
 
-def _describe_results(plan: Plan) -> list[str]:
-    from postroom.git.plan_result import Step, describe_results  # slow to load
-
-    steps = {
-        step["id"]: Step(step["ref"] or short(step["id"]), step["after"], read_work(step)) for step in plan["steps"]
-    }
-    return [
-        click.style(output.clean(result.text), fg="green" if result.is_tested else "yellow")
-        for result in describe_results(steps)
-    ]
+def _list_warnings(plan: Plan) -> list[str]:
+    """A result has those that still hold, since the last step's report replaces the earlier ones."""
+    if plan.get("results"):
+        return [warning for result in plan["results"] for warning in result["warnings"]]
+    warnings = []
+    for step in plan["steps"]:
+        if step.get("work"):
+            warnings += [f"{step['ref'] or short(step['id'])}: {warning}" for warning in step["work"]["warnings"]]
+    return warnings
 
 
 def _show(plan: Plan, preface: str = "") -> None:
@@ -134,11 +132,9 @@ def _show(plan: Plan, preface: str = "") -> None:
     state = show_state(plan["state"], plan["counts"])
     head = f"{short(plan['id'])} {state}, {_progress(plan)} done: {output.clean(plan['title'])}"
     lines = [f"{preface}{click.style(head, bold=True)}", draw_tree(plan["steps"])]
-    for step in plan["steps"]:
-        warnings = step["work"]["warnings"] if step.get("work") else []
-        lines += [output.clean(f"⚠️ {step['ref'] or short(step['id'])}: {warning}") for warning in warnings]
-    if plan["state"] == "done" and any(step.get("work") for step in plan["steps"]):
-        lines += _describe_results(plan)
+    lines += [output.clean(f"⚠️ {warning}") for warning in _list_warnings(plan)]
+    for result in plan.get("results", ()):
+        lines.append(click.style(output.clean(result["text"]), fg="green" if result["is_green"] else "yellow"))
     output.answer(plan, "\n".join(lines))
     if held := next((step for step in plan["steps"] if "failed" in step["waits_for"].values()), None):
         cause = next(id for id, standing in held["waits_for"].items() if standing == "failed")

@@ -74,6 +74,24 @@ class Question(Record):
     kind: str
 
 
+class SuiteCounts(Record):
+    """What a check without a new failure has shown."""
+
+    passed: int
+    """0 if only the command's exit code was seen."""
+    new: int
+    """How many of those `base` does not have."""
+    base: str
+    """The name of the commit with which they were compared."""
+    has_old_failures: bool
+    failing: int
+    """How many test functions fail as on `base`."""
+    failing_names: list[str]
+    """The first 50 of them."""
+    has_many_failures: bool
+    """More than three tests fail, and more than a tenth of the suite."""
+
+
 class Work(Record):
     """Where an agent in a terminal has left a todo's work, and its [verdict](done.md#verdicts)."""
 
@@ -93,6 +111,16 @@ class Work(Record):
     """Postroom has made `commit` of the folder's files, so `branch` lacks it."""
     is_tested: bool
     """The check passes on `commit`, which has the work of all predecessors."""
+    tests: SuiteCounts | None
+    """Only if `is_tested`, or if nothing but old failures keep it from that."""
+    subfolder: str
+    """Where the check has run, if not in the repository's root."""
+    base: str | None
+    """A commit of the files without this todo's own change."""
+    is_whole_plan: bool
+    """The report is about all changes since the plan's start."""
+    lasting_warnings: list[str]
+    """Those of the warnings that the check of a later step cannot clear."""
 
 
 class Predecessor(Record):
@@ -140,6 +168,8 @@ class Todo(Record):
     work: Work | None
     merge_command: str | None
     """Merges the commits of its predecessors in the caller's repository."""
+    warnings: list[str]
+    """Only from a claim by an agent with a check: what it should know about its folder."""
     attempt: int
     """1 during the first attempt."""
     max_attempts: int

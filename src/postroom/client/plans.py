@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 from postroom.client.backend import Verbs
 from postroom.client.encoding import to_fields, to_rows
-from postroom.client.model import NewTodo, Work
+from postroom.client.model import NewTodo, SuiteCounts, Work
 from postroom.client.record import Record
 from postroom.client.todos import with_ids
 from postroom.errors import Invalid
@@ -30,6 +30,23 @@ class Step(Record):
     work: Work | None
 
 
+class PlanResult(Record):
+    """[What a plan has left](done.md#the-result) in one repository."""
+
+    status: Literal["tested", "not_tested", "unmerged"]
+    text: str
+    """The result in a few sentences, without the warnings."""
+    is_green: bool
+    """It is tested, without a warning or a failure."""
+    repository: str | None
+    branch: str | None
+    commit: str | None
+    subfolder: str
+    tests: SuiteCounts | None
+    warnings: list[str]
+    steps_without_commit: list[str]
+
+
 class Plan(Record):
     """A plan and its progress."""
 
@@ -40,6 +57,8 @@ class Plan(Record):
     """The number of steps in each status."""
     steps: list[Step]
     """Oldest first. Empty in lists."""
+    results: list[PlanResult]
+    """Once it is done: one for each repository in which its steps have left commits. Empty in lists."""
     added: int
     """How many steps the call has created."""
     created_by: str

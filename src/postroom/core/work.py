@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Literal, Self
 
-from postroom.core.text import printable
+from postroom.core.text import printable, some_of
 
 Verdict = Literal["checking", "failed", "incomplete", "passed", "old_failures", "unchanged", "unchecked", "by_hand"]
 LABELS: dict[Verdict, str] = {
@@ -14,7 +14,7 @@ LABELS: dict[Verdict, str] = {
     "failed": "sent back",
     "incomplete": "lacks earlier work",
     "passed": "checked",
-    "old_failures": "tests still fail",
+    "old_failures": "no new failures",
     "unchanged": "changed nothing",
     "unchecked": "not checked",
     "by_hand": "completed by hand",
@@ -33,8 +33,42 @@ class Checkout:
     commit: str | None = None
 
     def __post_init__(self) -> None:
-        if self.commit is not None and not _COMMIT.fullmatch(self.commit):  # it becomes part of commands
-            raise ValueError("commit must be the whole id of a commit")
+        _require_whole_id("commit", self.commit)
+
+
+@dataclass(frozen=True, kw_only=True)
+class SuiteCounts:
+    """What a check without a new failure has shown."""
+
+    passed: int = 0
+    """0 if only the command's exit code was seen."""
+    new: int = 0
+    """How many of those `base` does not have."""
+    base: str = ""
+    """The name of the commit with which they were compared."""
+    has_old_failures: bool = False
+    failing: int = 0
+    """How many test functions fail as on `base`. A linter's old findings are not counted."""
+    failing_names: list[str] = field(default_factory=list)
+    """The first 50 of them."""
+    has_many_failures: bool = False
+    """More than three tests fail, and more than a tenth of the suite."""
+
+    def describe(self) -> str:
+        """Return one or two sentences."""
+        sentences = []
+        if self.passed:
+            passed = "1 test passes" if self.passed == 1 else f"{self.passed:,} tests pass"
+            sentences.append(f"{passed}, {self.new:,} of them new." if self.new and self.passed > 1 else f"{passed}.")
+        if self.has_old_failures:
+            sentences.append(f"{self.describe_failures()}.")
+        return " ".join(sentences) or "The check passes."
+
+    def describe_failures(self) -> str:
+        if not self.failing:
+            return f"The check fails as on {self.base}, with nothing new"
+        tests = "1 test fails" if self.failing == 1 else f"{self.failing:,} tests fail"
+        return f"{tests} as on {self.base}: {some_of(self.failing_names, self.failing)}"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -54,18 +88,40 @@ class Work(Checkout):
     """Postroom has made `commit` of the folder's files, so `branch` lacks it."""
     is_tested: bool = False
     """The check passes on `commit`, which has the work of all predecessors."""
+    tests: SuiteCounts | None = None
+    """Only if `is_tested`, or if nothing but old failures keep it from that."""
+    subfolder: str = ""
+    """Where the check has run, if not in the repository's root."""
+    base: str | None = None
+    """A commit of the files without this todo's own change."""
+    is_whole_plan: bool = False
+    """The report is about all changes since the plan's start, and not only about those of this last step."""
+    lasting_warnings: list[str] = field(default_factory=list)
+    """Those of the warnings that the check of a later step cannot clear, such as that earlier work was dropped."""
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        _require_whole_id("base", self.base)
 
     @classmethod
     def load(cls, stored: str | None) -> Self | None:
-        return cls(**json.loads(stored)) if stored else None
+        return cls.from_json(json.loads(stored)) if stored else None
 
     @classmethod
     def from_json(cls, values: Mapping[str, Any]) -> Self:
         """Read a response. A later daemon may send further fields."""
-        return cls(**{each.name: values[each.name] for each in fields(cls) if each.name in values})
+        known = _select_fields(cls, values)
+        if known.get("tests"):
+            known["tests"] = SuiteCounts(**_select_fields(SuiteCounts, known["tests"]))
+        return cls(**known)
 
     def dump(self) -> str:
         return json.dumps(asdict(self))
+
+    @property
+    def has_seen_predecessors(self) -> bool:
+        """Whether its check has looked for the work of all earlier steps, and whatever it lacks of that is settled."""
+        return self.base is not None and self.verdict not in ("incomplete", "by_hand")
 
     @property
     def _verdict_label(self) -> str:
@@ -116,3 +172,13 @@ class Work(Checkout):
 def command_to_merge(commits: list[str]) -> str:
     """One merge of several commits would give up at a conflict. `--ff` overrides a user's `merge.ff = only`."""
     return " && ".join(f"git merge --ff --no-edit {commit[:12]}" for commit in dict.fromkeys(commits))
+
+
+def _require_whole_id(name: str, commit: str | None) -> None:
+    """An id becomes part of commands."""
+    if commit is not None and not _COMMIT.fullmatch(commit):
+        raise ValueError(f"{name} must be the whole id of a commit")
+
+
+def _select_fields(kind: type, values: Mapping[str, Any]) -> dict[str, Any]:
+    return {member.name: values[member.name] for member in fields(kind) if member.name in values}

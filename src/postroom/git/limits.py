@@ -3,11 +3,12 @@
 from collections import Counter
 from collections.abc import Mapping
 
+from postroom.core.text import some_of as some_of
+
 MAX_FILE_BYTES = 100 * 2**20
 """GitHub refuses a larger file too."""
 MAX_TOTAL_BYTES = 2**30
 MAX_OBJECTS = 100_000
-MAX_NAMED = 5
 
 
 def excess(sizes: Mapping[str, int]) -> tuple[set[str], str]:
@@ -23,11 +24,3 @@ def excess(sizes: Mapping[str, int]) -> tuple[set[str], str]:
     if large:
         return large, f"a file may have at most {MAX_FILE_BYTES // 2**20} MiB: {some_of(sorted(large))}"
     return set(), ""
-
-
-def some_of(names: list[str]) -> str:
-    """List the first few names, and count the rest."""
-    text = ", ".join(names[:MAX_NAMED])
-    if len(names) > MAX_NAMED:
-        text += f" and {len(names) - MAX_NAMED} more"
-    return text

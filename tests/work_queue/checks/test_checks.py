@@ -187,7 +187,8 @@ async def test_a_step_gets_the_commits_of_its_repository_and_the_plans_start(ann
     assert [start["commit"] for start in request["plan_starts"]] == [COMMIT]
     assert [start["commit"] for start in request["starts"]] == [OTHER]
     [notice] = await lead.mail()
-    assert f"{b} by ann: checked, 1 warning; agent/ann at {OTHER[:12]}\n⚠️ test_total is now skipped" in notice
+    in_shop, in_docs = (await lead.client.get_plan(plan.id)).results
+    assert f"{in_shop.text}\n⚠️ b: test_total is now skipped\n{in_docs.text}" in notice
     assert "[…]" in notice
     assert "and 3 more are gone" in notice
 

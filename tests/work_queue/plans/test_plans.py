@@ -88,7 +88,7 @@ async def test_a_refused_plan_names_the_cause_and_stores_nothing(anna):
 
 async def test_the_creator_hears_once_that_a_plan_is_stuck_and_once_that_it_has_finished(post, anna, bob):
     async def news():
-        await asyncio.gather(*(upkeep.PlanUpkeep(post.app.state.todos).tick() for _ in range(2)))
+        await asyncio.gather(*(upkeep.PlanUpkeep(post.app.state.todos, post.app.state.plans).tick() for _ in range(2)))
         return [message.body.split(" ", 3)[3][:12] for message in (await anna.inbox()).messages]
 
     await create(anna, notify=True)

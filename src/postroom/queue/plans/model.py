@@ -7,6 +7,7 @@ from pydantic import BeforeValidator, Field, model_validator
 
 from postroom.core.fields import Input, Key, Line, QueueName, Time
 from postroom.core.plan_file import MAX_STEPS, show_state
+from postroom.core.plan_result import PlanResult
 from postroom.core.work import Work
 from postroom.queue.todos.model import Blocked
 from postroom.queue.todos.requests import MAX_PREDECESSORS, NewTodo
@@ -93,6 +94,8 @@ class Plan:
     """How many steps this request has created, or would create."""
     steps: list[PlanStep] = field(default_factory=list)
     """Empty in lists. Steps that retention has deleted are only in `counts`."""
+    results: list[PlanResult] = field(default_factory=list)
+    """Once it is done: one for each repository in which its steps have left commits. Empty in lists."""
 
     @property
     def shown(self) -> str:

@@ -47,8 +47,8 @@ select id from plans
 where substr(id, length(id) - length(cast(:ending as text)) + 1) = :ending;
 
 -- name: save
-insert into plans (id, title, trusted, queues, token, key, created_by, created_at, notified, origin)
-values (:id, :title, :trusted, :queues, :token, :key, :created_by, {now}, :notified, :origin)
+insert into plans (id, title, trusted, queues, token, key, created_by, created_at, notified, origin, checkout)
+values (:id, :title, :trusted, :queues, :token, :key, :created_by, {now}, :notified, :origin, :checkout)
 on conflict (id) do update
 set queues = excluded.queues, notified = coalesce(plans.notified, excluded.notified), changed = true;
 
@@ -126,6 +126,10 @@ limit 100;
 update plans set changed = false
 where id = :id and changed
 returning notified;
+
+-- name: restore_change
+update plans set changed = true
+where id = :id;
 
 -- name: set_notified
 update plans set notified = :state

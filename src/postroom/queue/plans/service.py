@@ -1,9 +1,11 @@
 """Create, read and cancel plans."""
 
+import asyncio
+import json
 import time
 from collections import Counter
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 
 from postroom.core.auth.model import Caller
@@ -11,6 +13,7 @@ from postroom.core.db import Transaction
 from postroom.core.ids import new_id
 from postroom.core.inline import compute
 from postroom.core.plan_file import MAX_STEPS
+from postroom.core.plan_result import FindTip, PlanResult, Step, describe_results
 from postroom.errors import Conflict, Forbidden, NotFound, TooLarge
 from postroom.queue.plans.identity import Match, identify
 from postroom.queue.plans.model import NewPlan, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
@@ -30,8 +33,9 @@ LIMIT_S = 15.0
 class Plans:
     """A caller sees a plan if its token allows all of the plan's queues."""
 
-    def __init__(self, todos: Todos) -> None:
+    def __init__(self, todos: Todos, find_tip: FindTip = lambda work: None) -> None:
         self.todos = todos
+        self._find_tip = find_tip
         self.store = PlanStore(todos.db)
 
     async def create(self, caller: Caller, new: NewPlan) -> Plan:
@@ -60,6 +64,7 @@ class Plans:
                 token=caller.token,
                 key=new.key,
                 origin=new.origin,
+                checkout=json.dumps(asdict(caller.checkout)) if caller.checkout and caller.checkout.commit else None,
                 created_by=caller.name,
                 notified="running" if new.notify else None,
             )
@@ -78,12 +83,20 @@ class Plans:
         if not id.startswith("pl_"):
             id = (await self.todos.get(caller, id)).id
             if not (stored := await self.plan_of(caller, id)):
-                return await self._connected(caller, id)
+                return await self._with_results(await self._connected(caller, id))
             id = stored.id
         plan = await self.store.summarize(await self._find(caller, id), trusted_only=caller.trusted_only)
         members = await self.store.members(plan.id)
         plan.steps = await self.store.steps(caller, {each.todo_id: ref for ref, each in members.items()})
-        return plan
+        return await self._with_results(plan)
+
+    async def read_results(self, id: str) -> list[PlanResult] | None:
+        """Return a plan's results for its creator, who may be a runner's agent, or None unless it is done."""
+        for stored in await self.store.plans("get", id=id):
+            if (await self.store.summarize(stored, trusted_only=True)).state == "done":
+                creator = Caller(stored.created_by, "agent", trusted_only=True)
+                return (await self.get(creator, id)).results
+        return None
 
     async def find(self, caller: Caller, wanted: PlanFilter) -> PlanPage:
         """List plans without their steps."""
@@ -123,6 +136,12 @@ class Plans:
         return await self.store.steps(
             caller, dict.fromkeys(await self.store.ids("dependents", id=todo_id, limit=limit))
         )
+
+    async def _with_results(self, plan: Plan) -> Plan:
+        if plan.state == "done" and any(step.work for step in plan.steps):
+            steps = {step.id: Step(step.ref or step.id, step.after, step.work) for step in plan.steps}
+            plan.results = await asyncio.to_thread(describe_results, steps, self._find_tip)
+        return plan
 
     async def _find(self, caller: Caller, id: str) -> StoredPlan:
         found = await self.store.plans("get", id=id)

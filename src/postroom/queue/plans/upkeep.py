@@ -7,14 +7,17 @@ from functools import partial
 from postroom.agents.messages.model import NewMessage
 from postroom.agents.messages.store import MessageStore
 from postroom.core.db import Change, Transaction
+from postroom.core.plan_result import PlanResult
 from postroom.core.text import printable
 from postroom.core.work import Work
+from postroom.queue.plans.service import Plans
 from postroom.queue.plans.store import PlanStore
 from postroom.queue.todos.service import Todos
 
 CLEAN_INTERVAL_S = 600.0
 MAX_VERDICTS = 10
 MAX_WARNING = 150
+MAX_RESULT = 1000
 """These keep the notice within the size of a message."""
 NEWS = {
     "done": "has finished",
@@ -26,8 +29,9 @@ NEWS = {
 class PlanUpkeep:
     """A transition only marks its plan, since counting the steps each time would make long plans quadratic."""
 
-    def __init__(self, todos: Todos) -> None:
+    def __init__(self, todos: Todos, plans: Plans) -> None:
         self.db = todos.db
+        self._plans = plans
         self.cleaned_at = -CLEAN_INTERVAL_S
         todos.transitions.on_linked.append(_mark_changed)
         todos.retention.before_delete.append(_save_outcomes)
@@ -35,7 +39,8 @@ class PlanUpkeep:
     async def tick(self) -> None:
         """Safe to run on several daemons at once."""
         for id in await PlanStore(self.db).ids("changed"):
-            self.db.signals.publish(await self.db.transaction(partial(_notify, id)))
+            results = await self._plans.read_results(id)  # this runs git, which no transaction should wait for
+            self.db.signals.publish(await self.db.transaction(partial(_notify, id, results)))
         if time.monotonic() - self.cleaned_at >= CLEAN_INTERVAL_S:
             self.cleaned_at = time.monotonic()
             await self.db.run("plans.delete_empty")
@@ -58,30 +63,43 @@ async def _describe_verdicts(tx: Transaction, id: str) -> str:
     for todo_id, work in list(works.items())[:MAX_VERDICTS]:
         lines.append(f"{todo_id} by {work.agent}: {work.label}; {work.revision or 'no commit'}")
         lines += [f"⚠️ {_shorten(warning)}" for warning in work.warnings[:MAX_VERDICTS]]
-    lines.append(f"For all verdicts, and the branch that was tested: postroom plan show {id}")
+    lines.append(f"For all verdicts: postroom plan show {id}")
     return printable("".join(f"\n{line}" for line in lines))
 
 
-def _shorten(warning: str) -> str:
+def _shorten(text: str, most: int = MAX_WARNING) -> str:
     """A long warning begins with the names of tests, and ends with what is wrong with them."""
-    if len(warning) <= MAX_WARNING:
-        return warning
-    half = MAX_WARNING // 2
-    return f"{warning[:half]}[…]{warning[-half:]}"
+    if len(text) <= most:
+        return text
+    half = most // 2
+    return f"{text[:half]}[…]{text[-half:]}"
 
 
-async def _notify(id: str, tx: Transaction) -> list[Change]:
+def _describe_results(results: Sequence[PlanResult], id: str) -> str:
+    lines = []
+    for result in results[:MAX_VERDICTS]:
+        lines.append(_shorten(result.text, MAX_RESULT))
+        lines += [f"⚠️ {_shorten(warning)}" for warning in result.warnings[:MAX_VERDICTS]]
+    lines.append(f"For all results, verdicts and warnings: postroom plan show {id}")
+    return printable("".join(f"\n{line}" for line in lines))
+
+
+async def _notify(id: str, results: Sequence[PlanResult] | None, tx: Transaction) -> list[Change]:
+    """`results` is None if the plan was not done a moment ago."""
     store = PlanStore(tx)
     if not (notified := await store.ids("take_change", id=id)):
         return []
     [stored] = await store.plans("get", id=id)
     plan = await store.summarize(stored, trusted_only=True)  # its creator may be a runner's agent
+    if plan.state == "done" and results is None:
+        await tx.run("plans.restore_change", id=id)
+        return []
     await tx.run("plans.set_notified", id=id, state=plan.state)
     if plan.state in ("running", *notified):
         return []
     counts = ", ".join(f"{count} {status}" for status, count in sorted(plan.counts.items()))
     body = f"The plan {id} {NEWS[plan.state]}. Steps: {counts}.\n{plan.title}"
-    body += await _describe_verdicts(tx, id)
+    body += _describe_results(results, id) if results and plan.state == "done" else await _describe_verdicts(tx, id)
     return await MessageStore(tx).send(
         NewMessage(recipient=plan.created_by, kind="status.update", body=body, correlation_id=id)
     )

@@ -11,7 +11,6 @@ from postroom.core import plan_file
 from postroom.core.fields import Id
 from postroom.core.text import explain
 from postroom.errors import Conflict, Invalid, NotFound
-from postroom.git.plan_result import Step, describe_results
 from postroom.queue.plans.model import NewPlan, PlanFilter
 from postroom.server.pages import graph
 from postroom.server.pages.view import HEADERS, Form, View, Visit, router
@@ -47,15 +46,10 @@ async def show_plan(view: Visit, id: Id, start: Annotated[int, Query(ge=0)] = 0)
     """Show the graph of a plan or todo, and its steps. A plan of several pages begins with what needs attention."""
     plan = await view.services.plans.get(view.caller, id)
     steps = plan.steps if len(plan.steps) <= PAGE else sorted(plan.steps, key=lambda step: URGENCY.index(step.status))
-    results = []
-    if plan.state == "done":
-        finished = {step.id: Step(step.ref or step.title, step.after, step.work) for step in plan.steps}
-        results = await asyncio.to_thread(describe_results, finished)
     return await view.show(
         "plan.html",
         plan.title,
         plan=plan,
-        results=results,
         graph=graph,
         drawing=graph.draw(plan.steps),
         steps=steps[start : start + PAGE],

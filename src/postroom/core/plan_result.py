@@ -1,0 +1,148 @@
+"""Say what a plan has resulted in: one commit on which everything was tested together, or else what is missing."""
+
+from collections import defaultdict
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Literal, NamedTuple
+
+from postroom.core.text import printable, some_of
+from postroom.core.work import SuiteCounts, Work
+
+
+class Step(NamedTuple):
+    """A step that is done."""
+
+    name: str
+    after: Sequence[str]
+    work: Work | None
+
+
+class Tip(NamedTuple):
+    """Where the branch of some work is now."""
+
+    commit: str
+    has_checked_files: bool
+
+
+FindTip = Callable[[Work], Tip | None]
+"""Returns None if the branch cannot be read, as on another machine."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class PlanResult:
+    """What a plan that is done has left in one repository."""
+
+    status: Literal["tested", "not_tested", "unmerged"]
+    """`tested` means that the check has shown no new failure on `commit`, and at most a few old ones."""
+    text: str = ""
+    """All of this in a few sentences, without the warnings."""
+    is_green: bool = False
+    """It is tested, without a warning or a failure."""
+    repository: str | None = None
+    branch: str | None = None
+    commit: str | None = None
+    subfolder: str = ""
+    """Where the check has run, if not in the repository's root."""
+    tests: SuiteCounts | None = None
+    warnings: list[str] = field(default_factory=list)
+    """Each begins with the name of its step."""
+    steps_without_commit: list[str] = field(default_factory=list)
+
+
+def describe_results(steps: Mapping[str, Step], find_tip: FindTip) -> list[PlanResult]:
+    """Return the result for each repository in which the steps, given by id, have left commits."""
+    repositories: defaultdict[str | None, dict[str, Work]] = defaultdict(dict)
+    without_commit = []
+    for id, step in steps.items():
+        if step.work and step.work.commit:
+            repositories[step.work.repository][id] = step.work
+        else:
+            without_commit.append(step.name)
+
+    results = []
+    for repository, works in repositories.items():
+        place = f" in {repository}" if len(repositories) > 1 else ""
+        result = _judge(steps, works, find_tip, place=place)
+        text = result.text
+        if without_commit:
+            text += f" No commit came from {some_of(without_commit)}."
+        results.append(
+            replace(result, text=printable(text), repository=repository, steps_without_commit=without_commit)
+        )
+    return results
+
+
+def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindTip, *, place: str) -> PlanResult:
+    earlier = _find_ancestors(steps, list(works))
+    last = {id: work for id, work in works.items() if id not in earlier}
+    work = max(last.values(), key=lambda work: (work.is_tested, work.tests is not None))
+    warnings = []
+    for id, other in works.items():
+        is_superseded = work.is_whole_plan and other is not work
+        lines = other.lasting_warnings if is_superseded else other.warnings
+        warnings += [f"{steps[id].name}: {line}" for line in lines]
+    if len({other.commit for other in last.values()}) > 1:
+        names = some_of([f"{steps[id].name} ({other.revision})" for id, other in last.items()])
+        text = f"Unmerged{place}: {names}. No step has tested them together."
+        return PlanResult(status="unmerged", text=text, warnings=warnings)
+
+    commit = str(work.commit)
+    result = PlanResult(
+        status="not_tested",
+        branch=work.branch,
+        commit=commit,
+        subfolder=work.subfolder,
+        tests=work.tests,
+        warnings=warnings,
+    )
+    if not (work.is_tested or work.tests):
+        reason = work.label if work.verdict in ("passed", "incomplete") else work.headline
+        return replace(result, text=f"Not tested as a whole{place}: {work.revision} ({reason}).")
+    if work.tests and work.tests.has_many_failures:
+        text = f"Not tested{place}: too many tests fail on {work.revision}. {work.tests.describe()}"
+        return replace(result, text=text)
+    tip = find_tip(work) if work.branch else None
+    if tip and not tip.has_checked_files:
+        command = f"git diff {commit[:12]} {tip.commit[:12]}"
+        text = f"the tip of {work.branch} does not have the files that have passed"
+        return replace(result, text=f"Not tested{place}: {text}. Those are the commit {commit[:12]}: {command}")
+    return _describe_tested(result, tip, list(works.values()), place=place, has_all_steps=len(works) == len(steps))
+
+
+def _describe_tested(
+    result: PlanResult, tip: Tip | None, works: Sequence[Work], *, place: str, has_all_steps: bool
+) -> PlanResult:
+    commit = tip.commit if tip else str(result.commit)
+    heading = f"Tested{place}"
+    if result.subfolder:
+        heading += f", only in {result.subfolder}/"
+    if count := len(result.warnings):
+        heading += ", with 1 warning" if count == 1 else f", with {count:,} warnings"
+    subject = f"{result.branch} at {commit[:7]}" if tip else f"the commit {commit[:7]}"
+    if any(work.lasting_warnings for work in works):
+        sentences = [f"{heading}: {subject}."]
+    else:
+        sentences = [f"{heading}: {subject} has the work of {_count_steps(len(works), is_all=has_all_steps)}."]
+    sentences.append(result.tests.describe() if result.tests else "The check passes.")
+    if not result.branch:
+        sentences.append(f"It is on no branch (to make one: git branch NAME {commit[:12]}).")
+    elif not tip:
+        sentences.append(f"Its branch {result.branch} cannot be read here.")
+    is_green = bool(tip) and not (result.warnings or (result.tests and result.tests.has_old_failures))
+    return replace(result, status="tested", text=" ".join(sentences), commit=commit, is_green=is_green)
+
+
+def _count_steps(count: int, *, is_all: bool) -> str:
+    if count == 1:
+        return "the only step" if is_all else "1 step"
+    return f"all {count:,} steps" if is_all else f"{count:,} steps"
+
+
+def _find_ancestors(steps: Mapping[str, Step], ids: list[str]) -> set[str]:
+    ancestors: set[str] = set()
+    while ids:
+        step = steps.get(ids.pop())
+        new = set(step.after if step else ()) - ancestors
+        ancestors |= new
+        ids += new
+    return ancestors
