@@ -12,6 +12,15 @@ MARKER = "POSTROOM_CHECKER"
 
 
 @dataclass(frozen=True, kw_only=True)
+class Leftover:
+    """The changes from `base` to `commit`, which a todo has left in a folder without being done."""
+
+    todo_id: str
+    base: str
+    commit: str
+
+
+@dataclass(frozen=True, kw_only=True)
 class Start(Checkout):
     """A folder as it was when its agent claimed a todo. `commit` has the uncommitted files too."""
 
@@ -19,6 +28,11 @@ class Start(Checkout):
     head: str
     time: int
     """In seconds since 1970, by the clock of git's commits."""
+    stash: str | None = None
+    """The newest one."""
+    leftovers: list[Leftover] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    """What the claim tells the agent."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -28,10 +42,33 @@ class Handover:
     todo_id: str
     is_trusted: bool
     work: Work
+    name: str = ""
+    """Its ref in its plan."""
+
+    def describe(self) -> str:
+        approval = "" if self.is_trusted else ", which is not approved"
+        return f"{self.name or self.todo_id} by {self.work.agent} ({self.work.commit:.12}{approval})"
 
 
 @dataclass(frozen=True, kw_only=True)
-class CheckRequest:
+class Lineage:
+    """A todo's place in its plan, and the work that comes before it."""
+
+    name: str = ""
+    """Its ref in its plan."""
+    predecessors: list[Handover] = field(default_factory=list)
+    follow_ups: list[Handover] = field(default_factory=list)
+    """The todos that were created later, to improve on a predecessor's work. They count only if they were merged."""
+    after: dict[str, list[str]] = field(default_factory=dict)
+    """For each earlier todo, with or without work, the ids of its direct predecessors."""
+    origin: Checkout | None = None
+    """The folder of the plan's creator, when the plan was made."""
+    is_last_step: bool = False
+    """It comes after all other steps of its plan."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckRequest(Lineage):
     """A question that a checker has not answered yet."""
 
     id: str
@@ -41,13 +78,18 @@ class CheckRequest:
     title: str | None
     directory: str | None
     """Where the agent has called from, if it has said so."""
+    repository: str | None = None
+    """The one in which the todo was created."""
     is_repeated: bool = False
-    """The todo has been sent back before for lack of a predecessor's work."""
+    """The todo has been sent back before for lack of a predecessor's work. Checkers of release 0.8 read this."""
     starts: list[Start] = field(default_factory=list)
     """Those of all attempts, oldest first."""
     plan_starts: list[Start] = field(default_factory=list)
     """If the todo is a step, the first start of its plan in each repository."""
-    predecessors: list[Handover] = field(default_factory=list)
+    told: list[str] = field(default_factory=list)
+    """The topics of the earlier refusals. None of them is a reason to send the todo back again."""
+    result: str = ""
+    """The beginning of what the agent has said with its completion."""
 
 
 @dataclass(frozen=True, kw_only=True)

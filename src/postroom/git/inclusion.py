@@ -1,27 +1,30 @@
-"""Tell whether a commit has the changes of another one, also after a rebase, a cherry-pick or a patch."""
+"""Tell whether a commit has taken in a change, also by a rebase, a cherry-pick, a squash or a patch."""
 
 from collections import Counter
 from collections.abc import Sequence
 
-from postroom.git.listings import Listings, TreeEntry
+from postroom.git.line_changes import LineChanges, read_line_changes
+from postroom.git.listings import Listings
 from postroom.git.repository import Git
 
 MAX_EARLIER_COMMITS = 30
 
 
-def has_changes_of(git: Git, commit: str, other: str, drafts: Sequence[str] = ()) -> bool:
-    """Return whether `commit` has what `other` has changed since they forked.
+def has_changes_of(git: Git, commit: str, other: str, drafts: Sequence[str] = (), *, since: str = "") -> bool:
+    """Return whether `commit` has taken in most of what `other` has changed `since` a commit, or since they forked.
 
-    As after a merge, those lines may have been edited since. Then an earlier commit has to have them, or one of the
-    `drafts`, which are earlier states of the same files.
+    As after a merge, it may have edited or dropped those lines afterwards. Then one of its earlier commits has them,
+    or one of the `drafts`, which are earlier states of the same files.
     """
-    if _has_all_changes(git, commit, other):
+    if git.contains(commit, other):
         return True
-    fork = git.query("merge-base", commit, other)
-    if not (fork and keeps_files(git, commit, old=fork, new=other)):
+    since = since or git.query("merge-base", commit, other)
+    if not since:
         return False
-    history = git("rev-list", f"--max-count={MAX_EARLIER_COMMITS}", f"{commit}^@", "--not", other, "--").split()
-    return any(_has_all_changes(git, earlier, other) for earlier in [*drafts, *history])
+    history = git("rev-list", f"--max-count={MAX_EARLIER_COMMITS}", commit, "--not", other, "--").split()
+    pairs = [(since, state) for state in [other, *history, *drafts]]
+    wanted, *states = map(_count_changes, read_line_changes(git, pairs))
+    return not wanted or any((wanted & state).total() > wanted.total() / 2 for state in states)
 
 
 def keeps_files(git: Git, commit: str, *, old: str, new: str) -> bool:
@@ -30,31 +33,17 @@ def keeps_files(git: Git, commit: str, *, old: str, new: str) -> bool:
     return listings.changed(old, new) <= listings.changed(old, commit)
 
 
-def _has_all_changes(git: Git, commit: str, other: str) -> bool:
-    """Return whether `commit` contains `other`, or adds and removes each line that `other` does since they forked."""
-    if git.contains(commit, other):
-        return True
-    fork = git.query("merge-base", commit, other)
-    if not fork:
-        return False
-    listings = Listings(git)
-    for path in listings.changed(fork, other):
-        old, wanted, found = (listings.entries(revision).get(path) for revision in (fork, other, commit))
-        if found != wanted and not _has_lines(git, old=old, wanted=wanted, found=found):
-            return False
-    return True
+def list_kept_files(git: Git, commit: str, *, old: str, new: str) -> set[str]:
+    """Return the files in which `commit` still has some of the changes from `old` to `new`."""
+    made, present = map(_count_changes, read_line_changes(git, [(old, new), (old, commit)]))
+    return {path for path, _ in made & present}
 
 
-def _has_lines(git: Git, *, old: TreeEntry | None, wanted: TreeEntry | None, found: TreeEntry | None) -> bool:
-    """For a file that both commits have changed. In doubt, as when lines have only moved, the answer is no."""
-    if not (wanted and wanted.is_file and found and found.is_file):
-        return False
-    old_lines, wanted_lines, found_lines = (_count_lines(git, entry) for entry in (old, wanted, found))
-    added = wanted_lines - old_lines
-    removed = old_lines - wanted_lines
-    return bool(added or removed) and added <= found_lines - old_lines and removed <= old_lines - found_lines
-
-
-def _count_lines(git: Git, entry: TreeEntry | None) -> Counter[bytes]:
-    content = git.read("cat-file", "blob", entry.id) if entry and entry.is_file else b""
-    return Counter(line for line in content.splitlines() if line.strip())
+def _count_changes(changes: LineChanges) -> Counter[tuple[str, str]]:
+    counts = Counter[tuple[str, str]]()
+    for path, file in changes.items():
+        counts.update((path, f"-{line}") for line in file.removed.elements())
+        counts.update((path, f"+{line}") for line in file.added.elements())
+        if not file.edits:
+            counts[path, str(file.new)] += 1
+    return counts

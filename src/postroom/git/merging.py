@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -50,6 +51,15 @@ def merge_commit(git: Repository, base: str, head: str, *, prefers_base: bool = 
     date = f"@{newest} +0000"
     author = git.by("postroom").using(GIT_AUTHOR_DATE=date, GIT_COMMITTER_DATE=date)
     return author.commit(tree, [base, head], f"Merge {head} into {base}")
+
+
+def join_commits(git: Repository, commits: Sequence[str]) -> str:
+    """Merge commits as far as that needs no decision. Where two of them conflict, the first one counts."""
+    joined, *others = git.independent(commits)
+    for commit in others:
+        with suppress(GitError):  # one has deleted a file that the other has edited, or they have no common ancestor
+            joined = merge_commit(git, joined, commit, prefers_base=True)
+    return joined
 
 
 def _scratch_repository(git: Repository, folder: Path) -> Git:

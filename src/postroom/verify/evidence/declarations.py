@@ -45,9 +45,14 @@ class Declarations:
     def bodies_of(self, test: Test) -> set[Body]:
         """Return the bodies in a test's file that have its name. Several classes or suites may use one name."""
         in_file = self._bodies.get(test.file, {})
-        title = test.function.rpartition(" > ")[2]
-        identifier = re.split(r"::|\.", title)[-1]
+        title, identifier = list_names(test)
         return in_file.get(title) or in_file.get(identifier) or set()
+
+
+def list_names(test: Test) -> tuple[str, str]:
+    """Return how the source may name a reported test: by its title, or by an identifier."""
+    title = test.function.rpartition(" > ")[2]
+    return title, re.split(r"::|\.", title)[-1]
 
 
 def is_source(path: str) -> bool:
@@ -59,7 +64,7 @@ def declares_tests(path: str, text: str) -> bool:
     return is_source(path) and bool(_ANY_TEST.search(text))
 
 
-def find_tests(text: str, path: str = "") -> dict[str, set[Body]]:
+def find_tests(text: str, path: str = "", *, with_decorators: bool = False) -> dict[str, set[Body]]:
     """Return the bodies of the test functions by their names. A file is parsed if its `path` has a grammar."""
     grammar = grammar_of(path)
     content = text.encode(errors="replace")
@@ -77,6 +82,8 @@ def find_tests(text: str, path: str = "") -> dict[str, set[Body]]:
             body = content[offset : node.end_byte].decode(errors="replace")
         else:
             body = _read_indented(text, match)
+        if with_decorators and node and node.parent and node.parent.type == "decorated_definition":
+            body = content[node.parent.start_byte : node.start_byte].decode(errors="replace") + "\n" + body
         name = match["name"] or re.sub(r"\\(.)", r"\1", match["title"])
         tests.setdefault(name, set()).add(_body(body))
     return tests

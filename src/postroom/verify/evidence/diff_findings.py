@@ -15,7 +15,7 @@ from postroom.verify.evidence.line_findings import list_entries
 from postroom.verify.evidence.model import Finding, Kind, title_of
 from postroom.verify.recipes.recipe import Recipe, scripts_of
 
-_BLANK_OR_IMPORT = re.compile(r"$|import |from \S+ import |(const|let|var) .*= require\(")
+BLANK_OR_IMPORT = re.compile(r"$|import |from \S+ import |(const|let|var) .*= require\(")
 _ASSERTION = re.compile(r"(?i)\s*+(?!#|//).*(assert|expect|should)")
 _SUPPRESSION = re.compile(
     r"(?:#|//|/\*) *((?:ruff: |flake8: )?noqa\b(?:: ?\w+(?:, ?\w+)*)?|(?:type|pyright|ty): ?ignore(?:\[[\w, -]*\])?"
@@ -24,7 +24,6 @@ _SUPPRESSION = re.compile(
     r"|!?\[allow\([\w:, ]*\)\])"
 )
 _HOOK_VERSION = re.compile(r"(?m)^ *rev: .*")
-_LOCK_FILE = re.compile(r"[.-]lock[\w.]*$|\bgo\.sum$")
 _CI = re.compile(
     r"\.(github|gitea|forgejo)/(workflows|actions)/.*|\.(circleci|buildkite|woodpecker|gitlab/ci)/.*|Jenkinsfile"
     r"|(\.gitlab-ci|\.travis|\.drone|\.woodpecker|\.?appveyor|azure-pipelines|bitbucket-pipelines)\.ya?ml"
@@ -126,7 +125,7 @@ class DiffReading:
     def _read_test(self, path: str, old: str, new: str) -> None:
         """Count the lost lines. Blank lines and imports do not count: a new test often changes those."""
         lost = Counter(map(str.rstrip, old.split("\n"))) - Counter(map(str.rstrip, new.split("\n")))
-        count = sum(count for line, count in lost.items() if not _BLANK_OR_IMPORT.match(line.strip()))
+        count = sum(count for line, count in lost.items() if not BLANK_OR_IMPORT.match(line.strip()))
         if count:
             self.removed_lines[path] = count
         if is_source(path) and not grammar_of(path):
@@ -137,7 +136,7 @@ class DiffReading:
         after = manifests.parse(path, new)
         if not (before and after):
             self.dependencies.add(path)
-            self.knows_dependencies &= bool(_LOCK_FILE.search(path))
+            self.knows_dependencies &= manifests.is_lock_file(path)
             return
         self.new_dependencies |= dict.fromkeys(after.names - before.names, path)
         if before.dependencies != after.dependencies:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from postroom.core.files import parse_toml
+from postroom.verify.environment.setups import is_manifest
 
 Key = tuple[str, ...]
 
@@ -19,6 +20,7 @@ _METADATA_KEY = re.compile(
     r"(project|package|build-system|tool\.(poetry|setuptools|flit|bump\w*)|name|version|description|keywords|authors?"
     r"|contributors|license|repository|homepage|bugs|funding|engines|files|main|module|types|exports|bin)\b"
 )
+_LOCK_FILE = re.compile(r"[.-]lock[\w.]*$|\bgo\.sum$")
 _REQUIREMENT = re.compile(r"\w+\+?\w*://\S+|\w[\w.-]*")
 _GO_MODULE = re.compile(r"(?m)^(?:require |\t)(\S+) v\S+$")
 
@@ -31,6 +33,10 @@ class Manifest:
     """Of the direct dependencies."""
     dependencies: set[tuple[Key, str]] = field(default_factory=set)
     settings: set[tuple[Key, str]] = field(default_factory=set)
+
+
+def is_lock_file(path: str) -> bool:
+    return is_manifest(path) and bool(_LOCK_FILE.search(path))
 
 
 def parse(path: str, text: str) -> Manifest | None:
