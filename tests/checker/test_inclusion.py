@@ -5,7 +5,7 @@ import pytest
 from checker.support import feature
 from postroom.checker.folder import AgentFolder
 from postroom.core.check_requests import CheckRequest, Handover
-from postroom.core.work import Work, command_to_merge
+from postroom.core.work import Work
 from runners.repositories import sh
 
 PATCH = "git diff main tax | git apply"
@@ -48,7 +48,7 @@ def test_a_step_may_fix_the_lines_of_its_predecessor(shop, scripts):
     step = Step(shop)
     for script in scripts:
         submission = step.submit_after(script)
-        assert not submission.lacking
+        assert not submission.losses
     assert sh(shop, f"git diff --name-only {submission.base.commit} {submission.commit}") == "src/tax.py"
 
 
@@ -59,25 +59,25 @@ def test_the_commands_for_lacking_work_hold_in_a_subfolder_and_with_the_users_gi
         sh(shop, f"git config {setting}")
     sh(shop, "git config core.whitespace indent-with-non-tab,tabwidth=2")
     submission = step.submit_after("mkdir docs; echo Own > docs/own.md; git add .; git commit -qm Own")
-    assert submission.lacking
-    command = command_to_merge([step.handover.work.commit]) if way == "merge" else submission.patch_command
-    assert not step.submit_after(f"cd docs && {command}").lacking
+    assert submission.losses
+    command = submission.merge_command if way == "merge" else submission.patch_command
+    assert not step.submit_after(f"cd docs && {command}").losses
 
 
 @pytest.mark.parametrize("scripts", [[PATCH, "git clean -fdq"], [PICK, "git revert --no-edit HEAD"]])
 def test_work_that_was_taken_out_again_is_lacking(shop, scripts):
     step = Step(shop)
-    assert not step.submit_after(scripts[0]).lacking
-    assert step.submit_after(scripts[1]).lacking
+    assert not step.submit_after(scripts[0]).losses
+    assert step.submit_after(scripts[1]).losses
 
 
 def test_what_an_attempt_in_another_folder_had_does_not_count(shop):
     step = Step(shop)
-    assert not step.submit_after(PATCH).lacking
+    assert not step.submit_after(PATCH).losses
     sh(shop, "git worktree add -q ../other")
     step.folder = AgentFolder(shop.with_name("other"))
     step.starts.append(step.folder.read_files())
-    assert step.submit_after("echo mine > src/tax.py; echo mine > test_tax.py").lacking
+    assert step.submit_after("echo mine > src/tax.py; echo mine > test_tax.py").losses
 
 
 def test_commits_on_the_default_branch_stay_its_own_when_the_agent_leaves_that(shop):

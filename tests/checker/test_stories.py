@@ -51,13 +51,14 @@ def test_a_plan_ends_in_one_tested_branch(team):
     claimed = lead.claim(merge)
     assert [step["work"]["agent"] for step in claimed["after"]] == ["ann", "bob"]
     lead.do("git merge -q agent/ann")
-    assert f"the files lack the work of {fee} by bob" in lead.is_sent_back(merge)
+    assert "the files lack the work of fee by bob" in lead.is_sent_back(merge)
     lead.do(claimed["merge_command"])
     work = lead.complete(merge)
     assert work["verdict"] == "passed"
-    assert work["summary"] == f"{CHECK}: 3 tests pass; the change only merges earlier work"
+    assert work["summary"].startswith(f"{CHECK}: 3 tests pass; ")
+    assert work["summary"].endswith("; the change only merges earlier work")
 
-    assert "Tested: the branch main has the work of all steps" in team.run("plan", "show", plan)
+    assert f"Tested: main at {work['commit'][:7]} has the work of all 3 steps" in team.run("plan", "show", plan)
     sh(
         team.clone,
         "git clone -q . ../fresh; cd ../fresh; PYTHONPATH=src python3 -m unittest test_cart test_tax test_fee",
@@ -93,7 +94,13 @@ def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):
     ("before", "check", "change", "verdict", "summary"),
     [
         (":", CHECK, ":", "unchanged", "no test has run"),
-        (f"{feature('tax')}; {BREAK}", CHECK, feature("fee"), "old_failures", "1 in all: Cart"),
+        (
+            f"{feature('tax')}; {BREAK}",
+            CHECK,
+            feature("fee"),
+            "old_failures",
+            "1 test fails as on the starting commit: Cart",
+        ),
         (":", "no-such-runner", feature("fee"), "unchecked", "no-such-runner"),
         (":", "true", feature("fee"), "unchecked", "although every source file is broken"),
     ],
@@ -168,7 +175,7 @@ def test_new_ignored_files_are_a_warning_only_if_the_tests_need_them(team, is_ne
     work = ann.complete(id)
     assert work["verdict"] == "passed"
     assert any("src/local_rates.py" in warning for warning in work["warnings"]) == is_needed
-    assert ("Tested: the branch" in team.run("plan", "show", plan)) != is_needed
+    assert ("Tested: main" in team.run("plan", "show", plan)) != is_needed
 
 
 def test_the_ignored_file_of_an_earlier_step_stays_new_after_a_restart(team):
@@ -195,7 +202,8 @@ def test_an_attempt_below_another_todos_work_stays_part_of_the_change(team):
     ann.do(f"{feature('tax')}; {SKIP}; git commit -qam Skip; postroom todo release {first}")
     ann.claim(second)
     ann.do(feature("fee"))
-    assert ann.complete(second)["warnings"] == []
+    [warning] = ann.complete(second)["warnings"]
+    assert f"{first} has left without being done" in warning
     ann.claim(first)
     [warning] = ann.complete(first)["warnings"]
     assert "test_total passed on the starting commit, and is now skipped" in warning

@@ -4,6 +4,7 @@ import logging
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -12,6 +13,7 @@ from postroom.checker.connection import Connection, is_daemon_away
 from postroom.checker.folder import AgentFolder
 from postroom.checker.jobs import Jobs, describe_error
 from postroom.checker.launch import Launch
+from postroom.checker.leftovers import inspect_start
 from postroom.checker.neighbours import warn_of_neighbours
 from postroom.checker.submission import Submission
 from postroom.checker.verdicts import Judgement, judge, send_back_for_merge
@@ -78,8 +80,11 @@ class Answers:
             folder = self._find_folder(request.directory)
             start = folder.read_files()
             claim = Claim(todo_id=request.todo_id, commit=start.commit, ignored=list_ignored(folder.git))
-            self._open_log(folder).add(claim)
+            log = self._open_log(folder)
+            log.add(claim)
             folder.fetch_predecessors(request)  # so that the claim's command can merge them
+            is_done_here = partial(self._connection.is_done_in, str(folder.root))
+            start = inspect_start(folder.git, request, start, log.read(), is_done_here)
             self._connection.record_start(request.id, start)
 
     def _submit(self, request: CheckRequest) -> Submission:
@@ -106,8 +111,11 @@ class Answers:
             branch=submission.branch,
             commit=submission.commit,
             is_uncommitted=submission.commit != submission.head,
+            subfolder=launch.subfolder,
+            base=submission.base.commit,
+            is_whole_plan=submission.is_whole_plan,
         )
-        if not request.is_repeated and (refusal := send_back_for_merge(submission, work)):
+        if refusal := send_back_for_merge(submission, work, request):
             return _as_json(refusal)
         result = self._jobs.result_of(submission)
         if result is None:
@@ -118,19 +126,22 @@ class Answers:
         warnings = [warn_of_neighbours(self._connection.list_agents(), name=request.agent, root=submission.root)]
         if result.report and not AgentFolder(submission.root).has_tree(submission.tree):
             warnings.append(_EDITED)
-        judgement = judge(submission, result, replace(work, warnings=list(filter(None, warnings))))
+        judgement = judge(submission, result, replace(work, warnings=list(filter(None, warnings))), request)
         git = Repository(submission.root)
         findings = [asdict(finding) for finding in judgement.findings]
-        report: dict[str, Any] = {"findings": findings, "base": submission.base.commit}
+        report: dict[str, Any] = {"findings": findings, "base": submission.reported_base.commit}
         redactor = Redactor(launch.secrets | read_secret_files(git))
         with suppress(GitError):  # a huge diff may take too long
-            diff = compare(git, submission.base.commit, submission.commit, MAX_SHOWN_BYTES)
+            diff = compare(git, submission.reported_base.commit, submission.commit, MAX_SHOWN_BYTES)
             report |= {"diff": redactor.text(diff.patch), "is_diff_cut": diff.truncated}
         return _as_json(judgement) | {"report": report}
 
 
 def _as_json(judgement: Judgement) -> dict[str, Any]:
-    answer = {"work": asdict(judgement.work), "text": judgement.text, "is_refused": judgement.is_refused}
-    if judgement.question:  # a daemon of 0.8 does not know the field
-        answer["question"] = judgement.question
-    return answer
+    return {
+        "work": asdict(judgement.work),
+        "text": judgement.text,
+        "is_refused": judgement.is_refused,
+        "question": judgement.question,
+        "topics": list(judgement.topics),
+    }

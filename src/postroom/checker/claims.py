@@ -3,7 +3,7 @@
 import json
 import time
 from collections.abc import Collection, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
 
@@ -21,6 +21,8 @@ class Claim:
     commit: str
     ignored: list[str]
     """The outermost paths that git ignores."""
+    time: int = 0
+    """In seconds since 1970. It is stored as the name of the file."""
 
 
 class ClaimLog:
@@ -31,14 +33,16 @@ class ClaimLog:
 
     def add(self, claim: Claim) -> None:
         self._folder.mkdir(0o700, parents=True, exist_ok=True)
-        write_atomically(self._folder / f"{time.time_ns()}.json", json.dumps(asdict(claim)))
+        values = {"todo_id": claim.todo_id, "commit": claim.commit, "ignored": claim.ignored}
+        write_atomically(self._folder / f"{time.time_ns()}.json", json.dumps(values))
         for file in self._folder.glob("*.json"):
             if int(file.stem) / 1e9 < time.time() - KEEP_S:
                 file.unlink(missing_ok=True)
 
     def read(self) -> list[Claim]:
         """Return the claims, oldest first."""
-        return [Claim(**json.loads(file.read_text())) for file in sorted(self._folder.glob("*.json"))]
+        files = sorted(self._folder.glob("*.json"))
+        return [Claim(**json.loads(file.read_text()), time=int(file.stem) // 10**9) for file in files]
 
 
 def find_first(claims: Sequence[Claim], todo_ids: Collection[str | None]) -> Claim | None:

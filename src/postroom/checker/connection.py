@@ -3,6 +3,7 @@
 from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
+from urllib.parse import quote
 
 from pydantic import TypeAdapter
 
@@ -12,7 +13,7 @@ from postroom.core.address import find_daemon
 from postroom.core.check_requests import Duties, Start
 from postroom.core.request import call_anonymously
 from postroom.core.text import clean
-from postroom.errors import Unavailable
+from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
 from postroom.sandbox.redaction import Redactor
 from postroom.standalone.local_copy import read_secret_files
@@ -51,6 +52,14 @@ class Connection:
 
     def mail_turn_failure(self, turn: int, text: str) -> None:
         self._call("POST", f"{self._path}/turn-failures", {"turn": turn, "text": text})
+
+    def is_done_in(self, directory: str, todo_id: str) -> bool:
+        """Return whether a todo has handed over the files of a folder. One that was deleted long ago counts too."""
+        try:
+            todo = self._call("GET", f"/v1/todos/{quote(todo_id, safe='')}")
+        except NotFound:
+            return True
+        return bool(todo["state"] == "done" and todo["work"] and todo["work"]["directory"] == directory)
 
     def list_agents(self) -> list[dict[str, Any]]:
         return list(self._call("GET", "/v1/agents"))

@@ -3,32 +3,30 @@
 import os
 import shlex
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from urllib.parse import quote
 
-from postroom.checker.claims import Claim, find_first, list_attempts
+from postroom.checker.bases import BASES, HANDED_OVER, Bases, list_tips, ref_of
+from postroom.checker.claims import Claim, find_first
+from postroom.checker.committing import commit_files
+from postroom.checker.leftovers import warn_at_completion
 from postroom.checker.secrecy import commit_without_secrets
 from postroom.checker.submission import Submission
-from postroom.core.check_requests import CheckRequest, Handover, Start
+from postroom.core.check_requests import CheckRequest, Start
 from postroom.core.repository import repository_name
+from postroom.core.work import Checkout, command_to_merge
 from postroom.git.generated import stamp_files
-from postroom.git.inclusion import has_changes_of, keeps_files
 from postroom.git.limits import some_of
 from postroom.git.merging import merge_commit
 from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
 from postroom.git.uncommitted import UnresolvedConflicts
-from postroom.standalone.model import CannotCheck
-from postroom.standalone.revisions import find_default_base
+from postroom.verify.earlier.steps import find_present
+from postroom.verify.earlier.wording import warn_of_foreign
+from postroom.verify.earlier.work import EarlierWork
 from postroom.verify.environment.installed import list_ignored
 from postroom.verify.evidence.model import Base
-
-HANDED_OVER = "refs/postroom/work"
-"""Has the last submitted commit of each todo, which also keeps uncommitted work from git's garbage collection."""
-START = "the starting commit"
-PLAN_START = "the plan's starting commit"
 
 
 class AgentFolder:
@@ -41,93 +39,87 @@ class AgentFolder:
 
     def read_files(self) -> Start:
         """Return the files as they are now, or HEAD while they have conflicts."""
-        now = int(time.time())
-        head = self._read_head()
-        commit = head
+        files = self._read_head()
+        commit = files.head
         with suppress(UnresolvedConflicts):
-            commit = commit_without_secrets(self.git, head=head, base=head).commit
-        if commit != head:
-            commit = self._find_handed_over(commit, head) or commit
-        branch = self._read_branch()
-        return Start(
-            directory=str(self.root), repository=self.repository, branch=branch, commit=commit, head=head, time=now
-        )
+            commit = commit_without_secrets(self.git, head=files.head, base=files.head).commit
+        if commit != files.head:
+            commit = self._find_handed_over(commit, files.head) or commit
+        return replace(files, commit=commit)
 
     def submit_turn(self, before: Start, after: Start) -> Submission:
-        base = Base(before.commit, "the files before your turn")
-        return replace(self._describe(after.commit, after.head, base), wants_evidence=False)
+        return replace(self._describe(after, Base(before.commit, "the files before your turn")), wants_evidence=False)
 
     def submit(self, request: CheckRequest, launch: Start, claims: Sequence[Claim] = ()) -> Submission:
         """Return the files as they are now. Without a recorded start, the work began at the agent's `launch`."""
         git = self.git
         starts = [start for start in request.starts if git.resolve(start.commit)] or [launch]
         start = next((start for start in starts if start.directory == str(self.root)), starts[0])
-        head = self._read_head()
-        files = commit_without_secrets(git, head=head, base=start.commit)
-        commit = files.commit
-        tips = [head] if commit == head else git("rev-parse", f"{commit}^@").split()
+        files = self._read_head()
+        uncommitted = commit_without_secrets(git, head=files.head, base=start.commit)
+        files = replace(files, commit=uncommitted.commit)
+        tree = git.tree_of(files.commit)
+        warnings = [*_warn_of_left_out(uncommitted.left_out), *warn_at_completion(git, request, files, start)]
 
-        follows_start = git.contains(head, start.head)
-        if follows_start:
-            keeps_start = keeps_files(git, commit, old=start.head, new=start.commit)
-        else:
-            keeps_start = has_changes_of(git, commit, start.commit)
-        predecessors = self.fetch_predecessors(request)
-        included = [start.commit] if keeps_start else []
-        lacking = []
-        drafts = self._list_drafts(request, starts)
-        for handover in predecessors:
-            other = str(handover.work.commit)
-            if not git.resolve(other):
-                lacking.append(handover)
-            elif (keeps_start and git.contains(start.commit, other)) or has_changes_of(git, commit, other, drafts):
-                included.append(other)
-            else:
-                lacking.append(handover)
+        self.fetch_predecessors(request)
+        bases = Bases(git, request, files, starts, start)
+        plan_base = bases.find_plan_base()
+        earlier = EarlierWork(
+            git,
+            request,
+            repository=self.repository,
+            head=files.commit,
+            start=plan_base.commit if plan_base else start.head,
+            drafts=self._list_drafts(request, starts),
+        )
+        own = bases.find_own(earlier.list_merged(), claims)
+        whole_plan = plan_base if request.is_last_step else None
+        if whole_plan and (paths := earlier.find_foreign(own.base.commit)):
+            warnings.append(warn_of_foreign(paths, since=whole_plan.name))
 
-        forks = self._find_forks(tips, others=[start.commit, *included], starts=starts, request=request)
-        parts = git.independent([*forks, *included])
-        base = Base(self._leave_out(self._merge(parts), list_attempts(claims, request.todo_id)), START)
-        if commit != head:
-            commit = self._commit_files(git.tree_of(commit), git.independent([*tips, *included]), request)
+        if files.commit != files.head:
+            committed = commit_files(git, tree, git.independent([*list_tips(git, files), *own.merged]), request)
+            files = replace(files, commit=committed.commit)
+            warnings += committed.warnings
         if request.kind == "completion":
-            git("update-ref", _ref_of(request), commit)
-
-        tree = git.tree_of(commit)
+            self._keep(request, files.commit, own.base.commit)
+        unmerged = earlier.list_unmerged()
         return replace(
-            self._describe(commit, head, base),
-            reference=self._choose_reference(request, Base(start.commit, START) if follows_start else base),
-            is_untouched=tree == git.tree_of(start.commit) and not predecessors,
-            has_own_work=tree != git.tree_of(base.commit),
-            joins_work=tree not in map(git.tree_of, parts),
-            has_untested_predecessor=any(not handover.work.is_tested for handover in predecessors),
-            lacking=lacking,
-            patch_command=self._describe_patch(commit, lacking),
+            self._describe(files, own.base),
+            reference=whole_plan or bases.find_reference(own.base),
+            is_whole_plan=bool(whole_plan),
+            is_untouched=tree == git.tree_of(start.commit) and earlier.is_empty,
+            has_own_work=tree != git.tree_of(own.base.commit),
+            joins_work=tree not in map(git.tree_of, own.parts),
+            has_untested_predecessor=not (whole_plan or earlier.is_tested),
+            earlier=earlier,
+            merge_command=command_to_merge(unmerged),
+            patch_command=self._describe_patch(files.commit, unmerged),
             new_ignored=self._list_new_ignored(request, claims),
-            warnings=_warn_of_left_out(files.left_out),
+            warnings=warnings,
         )
 
     def has_tree(self, tree: str) -> bool:
         """Return whether the folder's files are still these."""
         return self.git.tree_of(self.read_files().commit) == tree
 
-    def fetch_predecessors(self, request: CheckRequest) -> list[Handover]:
-        """Return the predecessors in this repository, except for those whose commit a later one contains."""
-        handovers = [
-            handover
-            for handover in request.predecessors
-            if handover.work.commit and handover.work.repository == self.repository
-        ]
-        present = []
-        missing = []
-        for handover in handovers:
-            commit = str(handover.work.commit)
-            if self.git.resolve(commit) or self._fetch(commit, handover.work.directory or ""):
-                present.append(commit)
-            else:
-                missing.append(commit)
-        needed = {*self.git.independent(present), *missing}
-        return [handover for handover in handovers if handover.work.commit in needed]
+    def fetch_predecessors(self, request: CheckRequest) -> None:
+        """Get the earlier work and the plan's start from the other clones of this repository on this machine."""
+        checkouts: dict[str | None, Checkout] = {}
+        for handover in [*request.predecessors, *request.follow_ups]:
+            checkouts[handover.work.commit] = handover.work
+            checkouts[handover.work.base] = handover.work
+        if request.origin:
+            checkouts[request.origin.commit] = request.origin
+        wanted = [commit for commit, checkout in checkouts.items() if commit and checkout.repository == self.repository]
+        for commit in set(wanted) - find_present(self.git, wanted):
+            self._fetch(commit, checkouts[commit].directory or "")
+
+    def _keep(self, request: CheckRequest, commit: str, base: str) -> None:
+        """Later steps need both commits."""
+        self.git("update-ref", ref_of(request.todo_id), commit)
+        if not self.git.contains(commit, base):
+            self.git("update-ref", ref_of(request.todo_id, BASES), base)
 
     def _list_new_ignored(self, request: CheckRequest, claims: Sequence[Claim]) -> tuple[str, ...]:
         """Return the ignored paths that the todo or a predecessor has made, except packages and caches of tools."""
@@ -137,31 +129,31 @@ class AgentFolder:
         paths = sorted(set(list_ignored(self.git)).difference(first.ignored))
         return tuple(path for path in paths if stamp_files(self.root, [path]))
 
-    def _fetch(self, commit: str, directory: str) -> bool:
+    def _fetch(self, commit: str, directory: str) -> None:
         """Get a commit from another clone on this machine."""
         if os.path.isabs(directory) and os.path.isdir(directory):
-            with suppress(GitError):
+            with suppress(GitError):  # the verdict names a predecessor that cannot be found
                 options = ("--quiet", "--no-tags", "--no-write-fetch-head")
                 self.git("fetch", *options, directory, commit, timeout_s=FETCH_TIMEOUT_S)
-                return True
-        return False
 
-    def _read_head(self) -> str:
+    def _read_head(self) -> Start:
+        """Return the committed files."""
+        now = int(time.time())
         head = self.git.resolve("HEAD")
         if not head:
             raise GitError(f"{self.root} has no commit")
-        return head
+        branch = self.git.query("branch", "--show-current") or None
+        return Start(
+            directory=str(self.root), repository=self.repository, branch=branch, commit=head, head=head, time=now
+        )
 
-    def _read_branch(self) -> str | None:
-        return self.git.query("branch", "--show-current") or None
-
-    def _describe(self, commit: str, head: str, base: Base) -> Submission:
+    def _describe(self, files: Start, base: Base) -> Submission:
         return Submission(
             root=self.root,
-            commit=commit,
-            tree=self.git.tree_of(commit),
-            head=head,
-            branch=self._read_branch(),
+            commit=files.commit,
+            tree=self.git.tree_of(files.commit),
+            head=files.head,
+            branch=files.branch,
             base=base,
             reference=base,
         )
@@ -178,84 +170,26 @@ class AgentFolder:
     def _list_drafts(self, request: CheckRequest, starts: list[Start]) -> list[str]:
         """Return earlier states of this folder, committed or not: at each claim, and at this attempt's last refusal."""
         drafts = [start.commit for start in starts if start.directory == str(self.root)]
-        submitted = self.git("for-each-ref", "--format=%(objectname) %(committerdate:unix)", _ref_of(request))
-        commit, _, made_at = submitted.partition(" ")
+        ref = ref_of(request.todo_id)
+        commit, _, made_at = self.git("for-each-ref", "--format=%(objectname) %(committerdate:unix)", ref).partition(
+            " "
+        )
         if commit and (len(drafts) == len(starts) or int(made_at) > starts[-1].time):
             drafts.append(commit)
         return drafts
 
-    def _find_forks(
-        self, tips: list[str], *, others: list[str], starts: list[Start], request: CheckRequest
-    ) -> list[str]:
-        """Return the newest commits below `tips` that the agent has not made for this todo.
-
-        Those are older than its first claim, or belong to `others`, to another todo or to the default branch.
-        """
-        with suppress(CannotCheck):
-            default = find_default_base(self.git, None)
-            name = default.name.rpartition("/")[2]
-            if name != self._read_branch():  # there, the agent's own commits are on the default branch
-                commits = [] if default.name == name else [default.commit]
-                if all(start.branch != name for start in starts):  # or it may have committed there before it left
-                    commits.append(self.git.resolve(f"refs/heads/{name}"))
-                others = others + [other for other in commits if other and not self.git.contains(other, tips[0])]
-        handed_over = (f"--exclude={_ref_of(request)}", f"--glob={HANDED_OVER}")
-        since = f"--max-age={starts[0].time}"
-        lines = self.git("rev-list", "--parents", since, *tips, "--not", *others, *handed_over, "--")
-        own = {line.split()[0] for line in lines.splitlines()}
-        return [commit for commit in [*tips, *lines.split()] if commit not in own] or others[:1]
-
-    def _merge(self, commits: Sequence[str]) -> str:
-        """Where two commits conflict, the first one counts. What the agent has made of that is its own work."""
-        merged = commits[0]
-        for commit in commits[1:]:
-            with suppress(GitError):
-                merged = merge_commit(self.git, merged, commit, prefers_base=True)
-        return merged
-
-    def _leave_out(self, base: str, attempts: Sequence[tuple[str, str]]) -> str:
-        """Revert the todo's earlier attempts in its base, which has them if another todo was built on them."""
-        git = self.git
-        for first, last in reversed(attempts):
-            if first != last and git.resolve(first) and git.resolve(last) and git.contains(base, last):
-                reverted = git.by("postroom").commit(git.tree_of(first), [last], "Revert an earlier attempt")
-                base = self._merge([reverted, base])
-        return base
-
-    def _commit_files(self, tree: str, parents: list[str], request: CheckRequest) -> str:
-        """The commit may be merged into the project's history, so it gets the user's name and the todo's title."""
-        if len(parents) == 1 and self.git.tree_of(parents[0]) == tree:
-            return parents[0]
-        message = request.title or "Uncommitted work"
-        try:
-            return self.git.commit(tree, parents, message)
-        except GitError:  # git does not know the user's name
-            return self.git.by(request.agent).commit(tree, parents, message)
-
-    def _choose_reference(self, request: CheckRequest, own_start: Base) -> Base:
-        for start in request.plan_starts:
-            if start.repository == self.repository and self.git.resolve(start.commit):
-                return Base(start.commit, PLAN_START)
-        return own_start
-
-    def _describe_patch(self, commit: str, lacking: Iterable[Handover]) -> str:
-        """Return a command that adds the lacking work. It works in any subfolder and with any git settings."""
+    def _describe_patch(self, commit: str, unmerged: Sequence[str]) -> str:
+        """Return a command that adds the unmerged work. It works in any subfolder and with any git settings."""
         merged = commit
         try:
-            for handover in lacking:
-                if handover.is_trusted:
-                    merged = merge_commit(self.git, merged, str(handover.work.commit))
+            for other in unmerged:
+                merged = merge_commit(self.git, merged, other)
         except GitError:
             return ""
         if merged == commit:
             return ""
         apply = shlex.join(["git", "-C", str(self.root), "apply", "--whitespace=nowarn"])
         return f"git diff-tree --patch --binary {commit[:12]} {merged[:12]} | {apply}"
-
-
-def _ref_of(request: CheckRequest) -> str:
-    """A client may choose an id with dots and colons, which the name of a ref cannot have everywhere."""
-    return f"{HANDED_OVER}/{quote(request.todo_id or 'none', safe='').replace('.', '%2E')}"
 
 
 def _warn_of_left_out(paths: Sequence[str]) -> list[str]:

@@ -12,6 +12,7 @@ from postroom.checker.pauses import PAUSES_S, pause_repeatedly
 from postroom.checker.submission import Submission
 from postroom.checker.track_record import TrackRecord
 from postroom.core.check_requests import MARKER
+from postroom.core.work import SuiteCounts
 from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
 from postroom.sandbox.cleanup import Marker
@@ -20,12 +21,14 @@ from postroom.standalone.local_copy import LocalCopy
 from postroom.standalone.local_folder import lock_local_folder, take_turn_to_test
 from postroom.verify.causes import find_cause
 from postroom.verify.change_check import ChangeToCheck, check_change
+from postroom.verify.earlier.work import Loss
 from postroom.verify.execution.hangs import hang_limit_s
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.mutation import find_sources
 from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
+from postroom.verify.reporting.counts import count_suite
 from postroom.verify.reporting.report import ChangeReport
 
 REUSE_S = 600
@@ -49,6 +52,9 @@ class Result:
     """A later run may show more, since a neighbour may hold a port or a database."""
     needs_ignored: bool = False
     """The tests fail without the ignored files that were made during the work."""
+    counts: SuiteCounts | None = None
+    losses: list[Loss] | None = None
+    """What is gone of earlier steps. Both are known only if there is no new failure."""
     warnings: list[str] = field(default_factory=list)
 
     @property
@@ -162,7 +168,8 @@ class CheckRunner:
     def _check(self, verifier: Verifier, submission: Submission) -> Result:
         change = ChangeToCheck(submission.commit, submission.base)
         since_reference = ChangeToCheck(submission.commit, submission.reference)
-        checked = replace(check_change(verifier, change), doubt="installed")
+        reported = ChangeToCheck(submission.commit, submission.reported_base)
+        checked = replace(check_change(verifier, reported), doubt="installed")
         [command] = [result.command for result in checked.verification.results.values()]
         if not command.failure:
             self._longest_pass_s = max(command.duration_s, self._longest_pass_s or 0)
@@ -195,7 +202,13 @@ class CheckRunner:
         if report.outcome is Outcome.NO_VERDICT:
             return self._explain_no_verdict(report, command, verifier, submission)
         may_be_temporary = report.outcome is Outcome.OLD_FAILURES and bool(_find_port_error(report, command))
-        return Result(outcome=report.outcome, report=report, may_be_temporary=may_be_temporary)
+        return Result(
+            outcome=report.outcome,
+            report=report,
+            may_be_temporary=may_be_temporary,
+            counts=count_suite(checked.verification, report),
+            losses=submission.earlier.examine(checked) if submission.earlier else [],
+        )
 
     def _explain_no_verdict(
         self, report: ChangeReport, command: CommandResult, verifier: Verifier, submission: Submission

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from postroom.core.check_requests import Handover
+from postroom.verify.earlier.work import EarlierWork, Loss
 from postroom.verify.evidence.model import Base
 
 
@@ -21,23 +21,39 @@ class Submission:
     """The files without the agent's own work: the todo's start, joined with what it has merged or rebased onto."""
     reference: Base
     """A failure is old only if this commit has it too."""
+    is_whole_plan: bool = False
+    """The todo is its plan's last step, so the report is about all changes since `reference`."""
     is_untouched: bool = False
     """The files are as at the start, and no predecessor's work has to be tested with them."""
     has_own_work: bool = True
     joins_work: bool = False
     """The files are a new combination of earlier commits."""
     has_untested_predecessor: bool = False
-    lacking: list[Handover] = field(default_factory=list)
-    """The predecessors whose work the files lack."""
+    """The report is not about that step's code, and no other has shown that the tests run it."""
+    earlier: EarlierWork | None = None
+    """The steps before it. A turn without a todo has none."""
+    merge_command: str = ""
+    """Adds those that are not merged."""
     patch_command: str = ""
-    """Adds that work without writing to the git directory."""
+    """Does the same without writing to the git directory."""
     new_ignored: tuple[str, ...] = ()
     """The ignored files and folders that were made during the work, and which a clone would not have."""
     warnings: list[str] = field(default_factory=list)
     wants_evidence: bool = True
 
     @property
+    def reported_base(self) -> Base:
+        """The commit since which the report accounts for the changes."""
+        return self.reference if self.is_whole_plan else self.base
+
+    @property
+    def losses(self) -> list[Loss]:
+        """What the files lack of earlier steps, as far as that shows without a test."""
+        return self.earlier.losses if self.earlier else []
+
+    @property
     def key(self) -> tuple[object, ...]:
         """Equal for submissions on which the same runs are performed."""
         files = (self.root, self.tree, self.new_ignored)
-        return *files, self.base, self.reference, self.has_untested_predecessor, self.wants_evidence
+        steps = self.earlier.key if self.earlier else ()
+        return *files, self.base, self.reference, self.is_whole_plan, steps, self.wants_evidence

@@ -6,8 +6,10 @@ from typing import NamedTuple
 
 from postroom.checker.running import Result
 from postroom.checker.submission import Submission
-from postroom.core.check_requests import Handover
-from postroom.core.work import Verdict, Work, command_to_merge
+from postroom.core.check_requests import CheckRequest
+from postroom.core.work import Verdict, Work
+from postroom.verify.earlier.wording import ask_to_restore, summarize, warn
+from postroom.verify.earlier.work import Loss
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.wording import Level
 from postroom.verify.outcome import Cause, Outcome
@@ -33,23 +35,23 @@ class Judgement(NamedTuple):
     findings: Sequence[Finding] = ()
     question: str = ""
     """What the todo asks the person, if the agent cannot help."""
+    topics: Sequence[str] = ()
+    """What the work is sent back for, if that happens only once."""
 
 
-def send_back_for_merge(submission: Submission, work: Work) -> Judgement | None:
+def send_back_for_merge(submission: Submission, work: Work, request: CheckRequest) -> Judgement | None:
     """Return a refusal if the agent should first merge some predecessors."""
-    lacking = [handover for handover in submission.lacking if handover.is_trusted]
-    if not lacking:
+    unmerged = [loss for loss in _list_untold(submission.losses, request) if loss.is_unmerged]
+    if not unmerged:
         return None
-    summary = _describe_lacking(lacking)
-    lines = [f"No test has run, since {summary}. To merge that:"]
-    lines.append(f"    {command_to_merge([str(handover.work.commit) for handover in lacking])}")
+    lines = [f"No test has run, since {summarize(unmerged)}. To merge that:", f"    {submission.merge_command}"]
     if submission.patch_command:
         lines += ["If your sandbox keeps git from writing, run this instead:", f"    {submission.patch_command}"]
     lines.append("If you have left it out on purpose, say why in the result. The todo is then marked.")
-    return Judgement(replace(work, verdict="incomplete", summary=summary), "\n".join(lines), is_refused=True)
+    return _send_back_once(unmerged, work, "\n".join(lines))
 
 
-def judge(submission: Submission, result: Result, work: Work) -> Judgement:
+def judge(submission: Submission, result: Result, work: Work, request: CheckRequest) -> Judgement:
     """Fill in the verdict of `work`."""
     findings = list(result.report.findings) if result.report else []
     if work.is_uncommitted and findings:
@@ -58,20 +60,20 @@ def judge(submission: Submission, result: Result, work: Work) -> Judgement:
         findings.append(Finding.about("ignored_files", submission.new_ignored))
     verdict, summary = _choose_verdict(submission, result, findings)
     reported = _list_lines(findings, "warning")
-    warnings = [*reported, *submission.warnings, *result.warnings, *work.warnings]
-    is_refused = result.blames_change or result.is_expected_to_work
-    if submission.lacking and not is_refused:
-        warnings.insert(0, f"Incomplete, since {_describe_lacking(submission.lacking)}")
-        verdict = "incomplete"
-        summary = summary.removeprefix(_NO_OWN_WORK)
-    is_tested = result.outcome is Outcome.PASSED and not (result.needs_ignored or submission.lacking)
-    work = replace(work, verdict=verdict, summary=summary, warnings=warnings, is_tested=is_tested)
-    if is_refused:
+    lasting = [*submission.warnings, *result.warnings, *work.warnings]
+    work = replace(work, verdict=verdict, summary=summary, warnings=[*reported, *lasting], lasting_warnings=lasting)
+    if result.blames_change or result.is_expected_to_work:
         failure = describe_failure(result, f"{work.revision}, in {work.directory}")
         lines = [*submission.warnings, failure] if result.blames_change else [failure, *submission.warnings]
         return Judgement(work, "\n".join(lines), True, findings, question=_ask_person(result, work))
+    losses = submission.losses if result.losses is None else result.losses
+    if untold := _list_untold(losses, request):
+        return _send_back_once(untold, work, ask_to_restore(untold))._replace(findings=findings)
 
-    unreported = [warning for warning in warnings if warning not in reported]
+    work = _with_losses(work, losses, request)
+    if work.verdict != "incomplete" and not result.needs_ignored:
+        work = replace(work, is_tested=result.outcome is Outcome.PASSED, tests=result.counts)
+    unreported = [warning for warning in work.warnings if warning not in reported]
     parts = [replace(work, warnings=unreported).describe()]
     if findings:
         parts.append(render(findings, commit=submission.commit[:7], all_notes=True))
@@ -134,21 +136,14 @@ def _choose_verdict(submission: Submission, result: Result, findings: Sequence[F
     verdict: Verdict = "passed"
     summary = "; ".join(_list_lines(findings, "good"))
     if result.outcome is Outcome.OLD_FAILURES:
+        assert result.counts
         verdict = "old_failures"
-        summary = _describe_old_failures(findings)
+        summary = result.counts.describe_failures()
     if submission.has_own_work:
         return verdict, summary
     if submission.joins_work:
         return verdict, f"{summary}; the change only merges earlier work"
     return "unchanged", _NO_OWN_WORK + summary
-
-
-def _describe_old_failures(findings: Sequence[Finding]) -> str:
-    """A linter's old findings have no test names."""
-    by_kind = {finding.kind: finding for finding in findings}
-    if old := by_kind.get("old_failures"):
-        return f"{old.count:,} in all: {old.describe()}"
-    return by_kind["check_excused"].describe()
 
 
 def _list_failures(findings: Sequence[Finding]) -> list[str]:
@@ -161,9 +156,21 @@ def _list_lines(findings: Sequence[Finding], level: Level) -> list[str]:
     return [line.on_one_line for line in Summary(findings).lines if line.level == level]
 
 
-def _describe_lacking(lacking: Sequence[Handover]) -> str:
-    names = []
-    for handover in lacking:
-        approval = "" if handover.is_trusted else ", which is not approved"
-        names.append(f"{handover.todo_id} by {handover.work.agent} ({str(handover.work.commit)[:12]}{approval})")
-    return f"the files lack the work of {', '.join(names)}"
+def _list_untold(losses: Sequence[Loss], request: CheckRequest) -> list[Loss]:
+    """No agent is asked to merge work that is not approved."""
+    return [loss for loss in losses if loss.handover.is_trusted and loss.topic not in request.told]
+
+
+def _send_back_once(losses: Sequence[Loss], work: Work, text: str) -> Judgement:
+    work = replace(work, verdict="incomplete", summary=summarize(losses))
+    return Judgement(work, text, is_refused=True, topics=[loss.topic for loss in losses])
+
+
+def _with_losses(work: Work, losses: Sequence[Loss], request: CheckRequest) -> Work:
+    """The agent has insisted. The steps after an incomplete one look for the same work again."""
+    step = f"{request.name or request.todo_id} by {request.agent}"
+    warnings = [warn(loss, step=step, reason=request.result) for loss in losses]
+    work = replace(work, warnings=[*warnings, *work.warnings])
+    if any(loss.is_whole for loss in losses):
+        return replace(work, verdict="incomplete", summary=work.summary.removeprefix(_NO_OWN_WORK))
+    return replace(work, lasting_warnings=[*warnings, *work.lasting_warnings])

@@ -168,39 +168,29 @@ order by id desc
 limit 1;
 
 -- name: about_todo
-select title, linked, exists (select 1 from checks where todo_id = todos.id and kind = 'completion' and verdict = 'incomplete')
-from todos
+select title, linked, repository from todos
 where id = :todo_id;
+
+-- name: incomplete
+select answer from checks
+where todo_id = :todo_id and kind = 'completion' and verdict = 'incomplete';
 
 -- name: starts
 select answer from checks
 where todo_id = :todo_id and kind = 'start' and answer is not null
 order by id;
 
--- fragment: ancestors
-with recursive ancestors (id) as (
-  select after_id from dependencies where todo_id = :todo_id
-  union
-  select after_id from ancestors join dependencies on todo_id = ancestors.id
-)
-select id from ancestors;
-
 -- name: plan_starts
 select answer from checks
 where id in (
   select min(id) from checks
   where kind = 'start' and answer is not null and todo_id in (
-    select id from ({checks.ancestors}) as earlier
+    select id from ({lineage.ancestors}) as earlier
     union
     select todo_id from plan_steps where plan_id in (select plan_id from plan_steps where todo_id = :todo_id)
   )
   group by repository
 );
-
--- name: handovers
-select id, trusted, work from todos
-where id in ({checks.ancestors}) and state = 'done' and work is not null
-order by id;
 
 -- name: answer_start
 -- Once the claim has returned, the files may have the agent's edits.

@@ -54,6 +54,9 @@ class Answer(Input):
     text: Annotated[Note, Field(description="What the agent is told.")]
     is_refused: Annotated[bool, Field(description="Whether a completion with these files is sent back.")] = False
     question: Annotated[Note, Field(description="If given, the todo is not done, and asks the person this.")] = ""
+    topics: Annotated[list[str], Field(description="What it is sent back for, if only once.")] = Field(
+        default_factory=list
+    )
     report: WorkReport | None = None
 
     @property

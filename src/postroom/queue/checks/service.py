@@ -12,7 +12,7 @@ from postroom.core.db import Change, Transaction
 from postroom.core.work import Checkout, Work
 from postroom.errors import CheckFailed, Conflict, Forbidden
 from postroom.queue.checks.model import Answer, Check, Checker, WorkReport
-from postroom.queue.checks.store import CheckStore
+from postroom.queue.checks.store import CheckStore, read_start
 from postroom.queue.todos.access import describe_state
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Todo
@@ -115,6 +115,7 @@ class Checks:
         objection = old.summary or "Its check had not finished"
         if old.verdict in ("checking", "unchecked") and old.clone is None:  # no checker has read the folder
             objection = _ONLY_COMMITS
+            old = replace(old, lasting_warnings=[objection])
         warnings = [objection, *old.warnings]
         work = replace(old, verdict="by_hand", summary=f"{caller.name} accepted it", warnings=warnings)
 
@@ -167,6 +168,10 @@ class Checks:
         ids = await self._db.transaction(request)
         self._db.signals.publish([Change(f"checker:{checker.id}")])
         await self._wait_for(ids[-1], START_WAIT_S)  # they are answered in order
+        for todo, id in zip(claimed, ids, strict=True):
+            for check in await self._store.find("get", id=id):
+                if check.answer:
+                    todo.warnings = tuple(read_start(check.answer).warnings)
 
     async def _propose(self, caller: Caller, outcome: Outcome) -> bool:
         """Take a completion that the queue has held back. Return False if it was refused for another reason."""

@@ -1,15 +1,19 @@
 """The statements of `checks.sql` that several services need, or that return models."""
 
-import json
+from pydantic import TypeAdapter
+from pydantic_core import to_json
 
-from postroom.core.check_requests import CheckRequest, Handover, Kind, Start
+from postroom.core.check_requests import CheckRequest, Kind, Lineage, Start
 from postroom.core.db import Database, Transaction
 from postroom.core.ids import new_id
-from postroom.core.work import Work
-from postroom.queue.checks.model import Check, Checker
+from postroom.queue.checks.model import Answer, Check, Checker
+from postroom.queue.todos.lineage import read_lineage
+from postroom.queue.todos.proposals import Proposals
 
 SILENT_MS = 120_000
 """A checker that has not called for this long counts as dead."""
+MAX_RESULT = 2000
+_START = TypeAdapter(Start)
 
 
 class CheckStore:
@@ -59,27 +63,38 @@ class CheckStore:
     async def describe(self, check: Check) -> CheckRequest:
         """Return a request with all that its checker has to know about the todo."""
         rows = await self._db.run("checks.about_todo", todo_id=check.todo_id)
-        title, is_linked, is_repeated = rows[0] if rows else (None, False, False)
+        title, is_linked, repository = rows[0] if rows else (None, False, None)
+        lineage = await read_lineage(self._db, check.todo_id) if check.todo_id and is_linked else Lineage()
+        refusals = await self._db.run("checks.incomplete", todo_id=check.todo_id)
         return CheckRequest(
+            **vars(lineage),
             id=check.id,
             kind=check.kind,
             agent=check.agent,
             todo_id=check.todo_id,
             title=title,
             directory=check.directory,
-            is_repeated=bool(is_repeated),
+            repository=repository,
+            is_repeated=bool(refusals),
+            told=[topic for (answer,) in refusals for topic in Answer.model_validate_json(answer).topics],
+            result=await self._read_result(check),
             starts=await self._read_starts("starts", check),
             plan_starts=await self._read_starts("plan_starts", check) if is_linked else [],
-            predecessors=await self._read_handovers(check) if is_linked else [],
         )
 
     async def _read_starts(self, statement: str, check: Check) -> list[Start]:
         rows = await self._db.run(f"checks.{statement}", todo_id=check.todo_id)
-        return [Start(**json.loads(answer)) for (answer,) in rows]
+        return [read_start(answer) for (answer,) in rows]
 
-    async def _read_handovers(self, check: Check) -> list[Handover]:
-        rows = await self._db.run("checks.handovers", todo_id=check.todo_id)
-        return [
-            Handover(todo_id=id, is_trusted=bool(is_trusted), work=Work(**json.loads(work)))
-            for id, is_trusted, work in rows
-        ]
+    async def _read_result(self, check: Check) -> str:
+        if check.kind != "completion":
+            return ""
+        _, proposal = await Proposals(self._db).latest(str(check.todo_id), check.lease_id)
+        if proposal is None or proposal.result is None:
+            return ""
+        text = proposal.result if isinstance(proposal.result, str) else to_json(proposal.result).decode()
+        return text[:MAX_RESULT]
+
+
+def read_start(answer: str) -> Start:
+    return _START.validate_json(answer)

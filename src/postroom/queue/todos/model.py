@@ -156,6 +156,8 @@ class Todo:
     """Not a column: its predecessors, with their results."""
     merge_command: str | None = None
     """Not a column: merges the commits of its predecessors in the caller's repository."""
+    warnings: tuple[str, ...] = ()
+    """Not a column: what the checker of the agent that has just claimed it says about that agent's folder."""
 
     @property
     def is_finished(self) -> bool:
@@ -258,6 +260,7 @@ class Todo:
             "questions": render(list(self.questions)) if self.questions else [],
             "after": render(list(self.after)) if self.after else [],
             "merge_command": self.merge_command,
+            "warnings": list(self.warnings),
         }
 
     def __post_init__(self) -> None:

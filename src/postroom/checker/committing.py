@@ -1,0 +1,46 @@
+"""Commit the files that an agent has left uncommitted. The commit may be merged into the project's history."""
+
+import os
+import time
+from typing import NamedTuple
+
+from postroom.core.check_requests import CheckRequest
+from postroom.git.authorship import Authorship, Committer
+from postroom.git.repository import GitError, Repository
+
+_COMMIT_HOOKS = ("pre-commit", "commit-msg")
+_UNSIGNED = "Postroom could not sign its commit of the uncommitted files, although git is set to sign"
+
+
+class Committed(NamedTuple):
+    commit: str
+    warnings: list[str]
+
+
+def commit_files(git: Repository, tree: str, parents: list[str], request: CheckRequest) -> Committed:
+    """The commit gets the user's name and the todo's title. It is signed only if it is handed over."""
+    if len(parents) == 1 and git.tree_of(parents[0]) == tree:
+        return Committed(parents[0], [])
+    message = request.title or "Uncommitted work"
+    warnings = []
+    if hooks := _list_hooks(git):
+        warnings.append(
+            f"Postroom commits the uncommitted files without git's hooks, so no {hooks[0]} hook has seen them"
+        )
+    if request.kind == "completion" and git.is_set("commit.gpgsign"):
+        committer = Committer(git, Authorship())
+        commit = committer.commit(
+            tree, parents, message, author=None, date=f"@{int(time.time())} {time.strftime('%z')}"
+        )
+        return Committed(commit, [*warnings, _UNSIGNED] if committer.notes else warnings)
+    try:
+        return Committed(git.commit(tree, parents, message), warnings)
+    except GitError:  # git does not know the user's name
+        return Committed(git.by(request.agent).commit(tree, parents, message), warnings)
+
+
+def _list_hooks(git: Repository) -> list[str]:
+    """Return the hooks that could refuse a commit: they are files, or settings."""
+    folder = git.folder / os.path.expanduser(git.config.get("core.hookspath") or git.git_dir / "hooks")
+    configured = [event for key, event in git.config.items() if key.startswith("hook.") and key.endswith(".event")]
+    return [name for name in _COMMIT_HOOKS if os.access(folder / name, os.X_OK) or name in configured]

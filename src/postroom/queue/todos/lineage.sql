@@ -1,0 +1,44 @@
+-- What comes before a todo. See todos.sql for the marks in braces.
+
+-- fragment: ancestors
+with recursive ancestors (id) as (
+  select after_id from dependencies where todo_id = :todo_id
+  union
+  select after_id from ancestors join dependencies on todo_id = ancestors.id
+)
+select id from ancestors;
+
+-- name: follow_ups
+-- The todos outside of any plan that come after these, directly or through others of their kind.
+with recursive later (id) as (
+  select todo_id from dependencies
+  where after_id {in ids} and not exists (select 1 from plan_steps where plan_steps.todo_id = dependencies.todo_id)
+  union
+  select todo_id from later join dependencies on after_id = later.id
+  where not exists (select 1 from plan_steps where plan_steps.todo_id = dependencies.todo_id)
+)
+select id from later;
+
+-- name: ancestors
+{lineage.ancestors};
+
+-- name: edges
+select todo_id, after_id from dependencies
+where todo_id {in ids};
+
+-- name: handovers
+select id, trusted, work, (select min(ref) from plan_steps where todo_id = todos.id) from todos
+where id {in ids} and state = 'done' and work is not null
+order by id;
+
+-- name: plan
+-- The todo's ref, the creator's checkout, and whether the todo comes after all other steps.
+select ref, checkout, not exists (
+  select 1 from plan_steps as other
+  where other.plan_id = plans.id and other.todo_id <> :todo_id and other.todo_id not in ({lineage.ancestors})
+)
+from plan_steps
+join plans on plans.id = plan_id
+where todo_id = :todo_id
+order by plans.id
+limit 1;
