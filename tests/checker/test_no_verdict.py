@@ -121,6 +121,15 @@ def test_a_new_project_is_waited_for_once_and_is_judged_as_soon_as_it_can_be(che
     assert checks.judge(feature("tax", commits=False)).work.verdict == "passed"
 
 
+def test_an_obstacle_of_another_kind_is_waited_for_again(checks, tmp_path):
+    sh(checks.folder, f"git mv test_cart.py later.txt; {COMMIT}")
+    assert checks.judge("echo Shop > README.md").work.verdict == "unchecked"
+    database = tmp_path / "database"
+    sh(checks.folder, f"""git mv later.txt test_cart.py; echo "open('{database}').close()" >> test_cart.py; {COMMIT}""")
+    checks.during_pause = database.touch
+    assert checks.judge(BREAK).work.verdict == "failed"
+
+
 def test_a_command_that_has_worked_on_an_ancestor_asks_the_person(checks):
     assert checks.judge(HARMLESS).work.verdict == "passed"
     sh(checks.folder, f"echo 'import a_missing_package' >> src/cart.py; {COMMIT}")

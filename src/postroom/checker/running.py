@@ -108,7 +108,7 @@ class CheckRunner:
     def _remember(self, result: Result) -> None:
         if result.outcome is Outcome.NO_VERDICT:
             if result.may_be_temporary and not result.is_expected_to_work:
-                self._record.add_wait_in_vain()
+                self._record.add_wait_in_vain(result.obstacle)
         elif result.outcome is Outcome.FAILED:
             self._record.add_verdict(is_about_code=True)
         elif result.report:
@@ -221,7 +221,7 @@ class CheckRunner:
             obstacle += f" ({port_error or find_cause(command.tail) or command.failure})"
         is_expected_to_work = bool(port_error) or _has_worked(verifier, submission)
         is_lasting = report.cause in (Cause.CHANGE, Cause.MISSING_PROGRAM) or command.was_cut_off
-        is_worth_waiting = is_expected_to_work or not self._record.has_waited_in_vain
+        is_worth_waiting = is_expected_to_work or not self._record.has_waited_in_vain(obstacle)
         return Result(
             outcome=Outcome.NO_VERDICT,
             report=report,

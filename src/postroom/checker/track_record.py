@@ -1,5 +1,6 @@
 """What the checkers of a repository have learned about a command. It is kept in the data folder, and outlasts them."""
 
+import re
 from pathlib import Path
 
 from postroom.core.repository import repository_name
@@ -11,28 +12,35 @@ class TrackRecord:
 
     def __init__(self, data: Path, root: Path, *, subfolder: str, command: str) -> None:
         folder = data / "checkers" / "commands" / digest(repository_name(root), subfolder, command)[:16]
-        self._waited_in_vain = folder / "waited-in-vain"
+        self._waited_in_vain = folder / "obstacles"
         self._saw_code = folder / "saw-code"
-
-    @property
-    def has_waited_in_vain(self) -> bool:
-        """Whether pauses have not helped, and the command has given no verdict since."""
-        return self._waited_in_vain.exists()
 
     @property
     def has_seen_code(self) -> bool:
         """Whether it has ever judged source code. A command that tests nothing also passes on a changed document."""
         return self._saw_code.exists()
 
-    def add_wait_in_vain(self) -> None:
-        _create(self._waited_in_vain)
+    def has_waited_in_vain(self, obstacle: str) -> bool:
+        """Return whether pauses have not helped against this obstacle, and there has been no verdict since.
+
+        Another obstacle is waited for again, since the project may have got its tests meanwhile.
+        """
+        return self._file_for(obstacle).exists()
+
+    def add_wait_in_vain(self, obstacle: str) -> None:
+        _create(self._file_for(obstacle))
 
     def add_verdict(self, *, is_about_code: bool) -> None:
-        self._waited_in_vain.unlink(missing_ok=True)
+        for file in self._waited_in_vain.glob("*"):
+            file.unlink(missing_ok=True)
         if is_about_code:
             _create(self._saw_code)
 
+    def _file_for(self, obstacle: str) -> Path:
+        """Only the words count, since durations and counts differ from run to run."""
+        return self._waited_in_vain / digest(re.findall(r"\b[^\W\d]+\b", obstacle))[:16]
+
 
 def _create(file: Path) -> None:
-    file.parent.mkdir(0o700, parents=True, exist_ok=True)
+    file.parent.mkdir(parents=True, exist_ok=True)
     file.touch()
