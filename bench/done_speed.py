@@ -31,6 +31,7 @@ FILES_IN_FOLDER = 10
 SHORT_CALLS = benchmark.size(20, smoke=1)
 PAUSE_S = benchmark.size(0.5, smoke=0)
 """Between two hooks, so that the checker sees both the beginning and the end of a turn."""
+CHAIN_STEPS = benchmark.size(100, smoke=3)
 CHECK = "python -m pytest --disable-plugin-autoload -q"
 COUNT_RUNS = """import os
 
@@ -60,15 +61,25 @@ ABOUT_CLAIMS = f"""\
 A claim waits until the checker has recorded the agent's files. Each figure is the median of {SHORT_CALLS} calls of
 `postroom todo claim`.
 """
+ABOUT_CHAIN = f"""\
+Two agents take turns in a plan of {CHAIN_STEPS} steps, each of which comes after the one before. A step merges its
+predecessor, and adds a function and its test to two files that all steps share. The old tests do not sleep here, and
+there are no dependencies. A handover is the claim and the completion. The first is the quickest of steps 3 to 5, since
+each agent's first check makes its copy. The last step is checked as the whole plan.
+"""
+ABOUT_MERGE = """\
+Two agents each add a function and its test to the same two files, and a third one merges both. The table counts how
+often its completion starts pytest. A last step also runs the plan's new tests without the plan's code, for its report.
+"""
 
 
-def make_clone(clone: Path, packages: int) -> None:
+def make_clone(clone: Path, packages: int, tests_s: float) -> None:
     clone.mkdir()
     (clone / ".gitignore").write_text("node_modules\n__pycache__\n")
     (clone / "conftest.py").write_text(COUNT_RUNS)
     (clone / "cart.py").write_text("def total():\n    return 0\n")
     for number in range(TEST_FILES):
-        test = f"import time, cart\n\ndef test_old():\n    time.sleep({TESTS_S / TEST_FILES})\n"
+        test = f"import time, cart\n\ndef test_old():\n    time.sleep({tests_s / TEST_FILES})\n"
         (clone / f"test_{number}.py").write_text(test)
     sh(clone, "git init -qb main; git config user.name tester; git config user.email tester@example.com")
     sh(clone, "git add .; git commit -m base")
@@ -81,10 +92,10 @@ def make_clone(clone: Path, packages: int) -> None:
 
 
 @contextmanager
-def open_team(packages: int = PACKAGES) -> Iterator[Team]:
+def open_team(packages: int = PACKAGES, tests_s: float = TESTS_S) -> Iterator[Team]:
     with TemporaryDirectory(prefix="postroom-") as folder:
         root = Path(folder).resolve()
-        make_clone(root / "shop", packages)
+        make_clone(root / "shop", packages, tests_s)
         team = Team(root / "shop", root / "data")
         del team.variables["VIRTUAL_ENV"]
         team.variables["PATH"] = f"{os.path.dirname(sys.executable)}:{team.variables['PATH']}"
@@ -235,13 +246,66 @@ def measure_claims() -> None:
     publish("A claim", ABOUT_CLAIMS, rows)
 
 
+def add_feature(agent: Agent, number: int) -> None:
+    with (agent.folder / "cart.py").open("a") as file:
+        file.write(f"\n\ndef part_{number}():\n    return {number}\n")
+    with (agent.folder / "test_0.py").open("a") as file:
+        file.write(f"\n\ndef test_part_{number}():\n    assert cart.part_{number}() == {number}\n")
+    agent.do("git commit -qam Feature")
+
+
+def time_handover(team: Team, agent: Agent, id: str, number: int) -> float:
+    started = time.monotonic()
+    claimed = agent.claim(id)
+    claim_s = time.monotonic() - started
+    agent.do(claimed["merge_command"] or ":")
+    add_feature(agent, number)
+    complete_s = time_script(agent, f"postroom todo complete {id}")
+    assert team.show(id)["work"]["is_tested"]
+    return claim_s + complete_s
+
+
+def measure_chain() -> None:
+    with open_team(packages=0, tests_s=0) as team:
+        agents = [team.start(name, "--worktree", check=CHECK) for name in ("ann", "bob")]
+        steps = {f"s{number}": [f"s{number - 1}"] if number else [] for number in range(CHAIN_STEPS)}
+        _, *ids = team.plan(**steps)
+        times = [time_handover(team, agents[number % 2], id, number) for number, id in enumerate(ids)]
+    first_s = min(times[2:5])
+    rows = [["handover", "time, in s", "ratio to the first"]]
+    for name, seconds in {"first": first_s, "last but one": times[-2], "last": times[-1]}.items():
+        rows.append([name, f"{seconds:.2f}", f"{seconds / first_s:.2f}"])
+    publish("A chain of steps", ABOUT_CHAIN, rows)
+
+
+def count_merge_runs(*, is_last_step: bool) -> int:
+    with open_team(packages=0, tests_s=0) as team:
+        (team.clone / ".git/info/attributes").write_text("* merge=union\n")
+        steps = {"ann": [], "bob": [], "merge": ["ann", "bob"]}
+        _, *ids = team.plan(**steps if is_last_step else steps | {"later": ["merge"]})
+        for number, name in enumerate(["ann", "bob"]):
+            time_handover(team, team.start(name, "--worktree", check=CHECK), ids[number], number)
+        lead = team.start("lead", check=CHECK)
+        lead.do(lead.claim(ids[2])["merge_command"])
+        runs = count_runs(team)
+        assert lead.complete(ids[2])["is_tested"]
+        return count_runs(team) - runs
+
+
+def measure_merge() -> None:
+    rows = [["the merge is", "runs"]]
+    rows.append(["followed by another step", str(count_merge_runs(is_last_step=False))])
+    rows.append(["the last step", str(count_merge_runs(is_last_step=True))])
+    publish("An honest merge", ABOUT_MERGE, rows)
+
+
 def publish(heading: str, about: str, rows: list[list[str]]) -> None:
     report.publish("done", heading, f"{about}\n{report.to_markdown(rows)}")
 
 
 def main() -> None:
     parser = benchmark.create_parser(__doc__, rounds=3)
-    benchmark.add_parts(parser, ["complete", "turns", "worktree", "claims"])
+    benchmark.add_parts(parser, ["complete", "turns", "worktree", "claims", "merge", "chain"])
     options = parser.parse_args()
     if "complete" in options.parts:
         measure_complete(options.rounds)
@@ -251,6 +315,10 @@ def main() -> None:
         measure_worktree(options.rounds)
     if "claims" in options.parts:
         measure_claims()
+    if "merge" in options.parts:
+        measure_merge()
+    if "chain" in options.parts:
+        measure_chain()
 
 
 if __name__ == "__main__":
