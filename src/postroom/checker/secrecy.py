@@ -12,7 +12,22 @@ from postroom.runners.workspaces.leaks import Search
 from postroom.sandbox.redaction import Redactor
 from postroom.standalone.local_copy import read_secret_files
 
-_IDENTIFIERS = {"agent", "base", "branch", "clone", "commit", "directory", "head", "kind", "repository", "verdict"}
+_IDENTIFIERS = {
+    "agent",
+    "base",
+    "branch",
+    "clone",
+    "commit",
+    "directory",
+    "head",
+    "kind",
+    "repository",
+    "stash",
+    "subfolder",
+    "todo_id",
+    "topics",
+    "verdict",
+}
 """Fields that programs act on. They have to arrive whole, even if `.env` has a commit's id or the folder's name."""
 
 
