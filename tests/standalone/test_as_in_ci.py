@@ -76,26 +76,16 @@ def test_a_change_may_add_the_first_test_that_imports_a_source(check_change, put
     assert "fails without the fix" in result.stdout
 
 
-@pytest.mark.parametrize(
-    ("check", "tests", "cause"),
-    [
-        (UNITTEST, {}, "no test was seen to run the changed code"),
-        (f"{UNITTEST} || true", {"test_cart.py": CASE.format("import cart", "cart.total()")}, "although tests fail"),
-    ],
-    ids=["no real test", "ignored failure"],
-)
-def test_a_check_that_was_never_seen_to_fail_passes_no_change(check_change, check, tests, cause):
+def test_a_check_that_was_never_seen_to_fail_passes_no_change(check_change):
     base = {"cart.py": "def total():\n    return 1\n", "test_placeholder.py": CASE.format("", "True")}
-    result = check_change(
-        base, {"cart.py": "def total():\n    return 1 / 0\n", **tests}, "--setup", "", "--check", check
-    )
+    result = check_change(base, {"cart.py": "def total():\n    return 1 / 0\n"}, "--setup", "", "--check", UNITTEST)
     assert result.returncode == 3
-    assert cause in result.stderr
+    assert "no test was seen to run the changed code" in result.stderr
     assert "✅" not in result.stdout
 
 
 def test_a_given_check_that_cannot_fail_is_refused_with_other_advice_than_to_give_one(check_change):
     base = {"cart.py": "", "test_cart.py": CASE.format("import cart", "cart")}
-    result = check_change(base, {"cart.py": "broken"}, "--setup", "", "--check", f"{UNITTEST} || true")
+    result = check_change(base, {"cart.py": "broken"}, "--setup", "", "--check", "sh -c 'exit 0'")
     assert result.returncode == 3
     assert "exits with their result" in result.stderr

@@ -14,7 +14,6 @@ from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.tally import Tally
 from postroom.verify.execution.hidden_failures import reveal
 from postroom.verify.model import CheckResult
-from postroom.verify.outcome import Cause
 from postroom.verify.recipes.recipe import is_test
 from postroom.verify.reporting.report import ChangeReport
 from postroom.verify.testing.commands import without_report
@@ -67,8 +66,7 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
     report = assessment.report()
     if not is_guessed or problems:
         return Attempt(checked, report, problems)
-    is_in_doubt = assessment.cause is Cause.OTHER and not assessment.verification.failures
-    return Attempt(checked, report, blindness=assessment.blindness, is_in_doubt=is_in_doubt)
+    return Attempt(checked, report, blindness=assessment.blindness, is_in_doubt=assessment.shows_nothing)
 
 
 def _sort_out_failures(

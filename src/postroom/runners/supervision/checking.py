@@ -17,7 +17,6 @@ from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.verify.evidence.model import Base, Finding
 from postroom.verify.execution.verifier import Verifier
 from postroom.verify.model import Verification
-from postroom.verify.outcome import Cause
 from postroom.verify.plan.alongside import gathering_alongside
 from postroom.verify.reporting.advice import advise
 
@@ -113,8 +112,7 @@ class RunChecks:
         self._journal.warn(assessment.base_refusals)
         observations.evidence = self._evidence.get(commit) or [*assessment.verdict(), *self._merge_caveats(commit)]
         # Where no test runs on the base either, as in a new project, another turn would not help.
-        lacks_tests = assessment.cause is Cause.OTHER and not assessment.verification.failures
-        has_objection = not (assessment.outcome.is_accepted or lacks_tests)
+        has_objection = not (assessment.outcome.is_accepted or assessment.shows_nothing)
         is_inherited = has_objection and self._is_inherited(commit)
         needs_target = "" if is_inherited else self._find_need_for_target(commit)
         if not has_objection:

@@ -72,14 +72,14 @@ class Assessment:
         return self.outcome is Outcome.FAILED or self.cause is Cause.CHANGE
 
     @property
+    def shows_nothing(self) -> bool:
+        """Whether no check fails, and there is no verdict whatever the change is, as in a project without tests."""
+        return self.cause is Cause.OTHER and not self._failed
+
+    @property
     def verification(self) -> Verification:
         """The results on the change, with what their repeats have shown."""
         return self._head
-
-    @property
-    def has_passed(self) -> bool:
-        """Deprecated: use `outcome`."""
-        return all(comparison.head.result.hides_failure for comparison in self._failed)
 
     @property
     def obstacle(self) -> str:
@@ -98,11 +98,6 @@ class Assessment:
             if finding.kind == "check_fails" and finding.reason:
                 return f"also on {base}, {finding.reason}"
         return f"the failing checks do not pass on {base} either, so the change cannot be judged"
-
-    @property
-    def is_worse_than_base(self) -> bool:
-        """Deprecated: use `outcome`."""
-        return self.outcome is Outcome.FAILED
 
     @property
     def base_failure(self) -> str | None:
@@ -133,12 +128,6 @@ class Assessment:
     def blindness(self) -> str:
         """Why the pass of a recipe that is in doubt means nothing, as a clause, or else ""."""
         return blindness.find(self._seen) if self._is_examined else ""
-
-    @property
-    def ignored_failures(self) -> list[str]:
-        """The tests that fail only on the change, although their check exits with 0."""
-        findings = [finding for finding in self._check_findings if finding.kind == "ignored_failures"]
-        return [test for finding in findings for test in finding.tests if self._failed]
 
     def verdict(self) -> list[Finding]:
         """Return the findings that decide whether the commit passes. For a failure, these are all that there are."""
