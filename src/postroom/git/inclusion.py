@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from itertools import takewhile
 
 from postroom.git.line_changes import LineChanges, read_line_changes
 from postroom.git.listings import Listings
@@ -21,10 +22,18 @@ def has_changes_of(git: Git, commit: str, other: str, drafts: Sequence[str] = ()
     since = since or git.query("merge-base", commit, other)
     if not since:
         return False
-    history = git("rev-list", f"--max-count={MAX_EARLIER_COMMITS}", commit, "--not", other, "--").split()
-    pairs = [(since, state) for state in [other, *history, *drafts]]
-    wanted, *states = map(_count_changes, read_line_changes(git, pairs))
-    return not wanted or any((wanted & state).total() > wanted.total() / 2 for state in states)
+    return any(_compare_states(git, commit, other, drafts, since).values())
+
+
+def list_other_sides(git: Git, commit: str, other: str, *, since: str) -> list[str]:
+    """Return the commits in the history of `commit` that were made before it had the change from `since` to `other`."""
+    if not git.contains(commit, other):
+        states = _compare_states(git, commit, other, (), since)
+        before = list(takewhile(lambda state: not states[state], reversed(states)))
+        return before if any(states.values()) else []
+    lines = git("rev-list", "--ancestry-path", "--parents", commit, "--not", other, "--").splitlines()
+    descendants = {other, *(line.split()[0] for line in lines)}
+    return sorted({parent for line in lines for parent in line.split()} - descendants)
 
 
 def keeps_files(git: Git, commit: str, *, old: str, new: str) -> bool:
@@ -37,6 +46,17 @@ def list_kept_files(git: Git, commit: str, *, old: str, new: str) -> set[str]:
     """Return the files in which `commit` still has some of the changes from `old` to `new`."""
     made, present = map(_count_changes, read_line_changes(git, [(old, new), (old, commit)]))
     return {path for path, _ in made & present}
+
+
+def _compare_states(git: Git, commit: str, other: str, drafts: Sequence[str], since: str) -> dict[str, bool]:
+    """Tell for `commit`, its recent history, newest first, and its drafts whether each has most of the change."""
+    history = git(
+        "rev-list", "--topo-order", f"--max-count={MAX_EARLIER_COMMITS}", commit, "--not", other, "--"
+    ).split()
+    states = [commit, *history, *drafts]
+    wanted, *changes = map(_count_changes, read_line_changes(git, [(since, state) for state in [other, *states]]))
+    has_most = [not wanted or (wanted & change).total() > wanted.total() / 2 for change in changes]
+    return dict(zip(states, has_most, strict=True))
 
 
 def _count_changes(changes: LineChanges) -> Counter[tuple[str, str]]:

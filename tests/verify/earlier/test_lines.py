@@ -90,6 +90,19 @@ def test_a_new_line_beside_the_side_that_was_kept_is_no_rewrite(history):
     assert list_lost(earlier) == {"second": ["README.md"]}
 
 
+@pytest.mark.parametrize("way", ["git merge -q --no-edit -X ours tax", "git cherry-pick -X ours tax"])
+def test_a_line_from_before_the_merge_is_no_rewrite(history, way):
+    history.add_step("tax", f"{TAX}; echo Has tax. >> README.md")
+    earlier = history.finish(f"echo Has fees. >> README.md; {COMMIT}; {way}")
+    assert list_lost(earlier) == {"tax": ["README.md"]}
+
+
+def test_the_line_of_the_next_step_is_no_rewrite(history):
+    history.add_step("tax", "echo Has tax. >> README.md")
+    history.add_step("fee", "echo Has fees. >> README.md", after="tax")
+    assert list_lost(history.finish("git merge -q fee; sed -i /tax/d README.md")) == {"tax": ["README.md"]}
+
+
 @pytest.mark.parametrize(
     "way", ["git merge -q --squash tax", "git cherry-pick -x tax", "git diff main tax | git apply"]
 )

@@ -6,7 +6,8 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import NamedTuple
 
-from postroom.git.line_changes import Edit, FileEdits, LineChanges, read_line_changes
+from postroom.git.inclusion import list_other_sides
+from postroom.git.line_changes import Edit, LineChanges, read_line_changes
 from postroom.git.listings import TreeEntry
 from postroom.git.repository import Git
 from postroom.verify.earlier.contents import Contents
@@ -38,14 +39,14 @@ def list_places(changes: LineChanges) -> list[Place]:
 
 
 class LineSearch:
-    """Looks for the changes of some steps in the commit `head`. `start` has what the plan's steps have not made."""
+    """Looks for the changes of some steps in the commit `head`."""
 
-    def __init__(self, git: Git, contents: Contents, steps: Steps, *, head: str, start: str) -> None:
+    def __init__(self, git: Git, contents: Contents, steps: Steps, *, head: str) -> None:
         self._git = git
         self._contents = contents
         self._steps = steps
         self._head = head
-        self._start = start
+        self._sides: dict[Step, list[str]] = {}
         self._since: dict[Step, LineChanges] = {}
 
     def find_missing(self) -> dict[Step, list[Place]]:
@@ -85,7 +86,7 @@ class LineSearch:
         gone = [line for line in own if balance[line] < 0]
         if not _is_most(len(gone), len(own)):
             return False
-        return not (may_be_rewritten and self._is_rewritten(step, place.path, gone))
+        return not (may_be_rewritten and self._is_rewritten(step, place, gone))
 
     def _has(self, commit: str, path: str, entry: TreeEntry) -> bool:
         found = self._contents.find(commit, path)
@@ -130,30 +131,39 @@ class LineSearch:
         now = self._contents.find(self._head, path)
         return not may_be_rewritten or now is None or now in [file.old, *self._list_other_sides(step, path)]
 
-    def _is_rewritten(self, step: Step, path: str, gone: list[str]) -> bool:
-        """Return whether new text stands in the place of these lines, and not only what other sides have had."""
-        replacement = Counter[str]()
-        for edit in self._read_edits_since(step, path):
+    def _is_rewritten(self, step: Step, place: Place, gone: list[str]) -> bool:
+        """Return whether new text stands in the place of these lines, and not only what has been there beside them."""
+        since = self._read_since(step).get(place.path)
+        replacement: list[str] = []
+        for edit in since.edits if since else ():
             if not edit.removed.keys().isdisjoint(gone):
-                replacement += edit.added
-        known = set(step.changes[path].removed)
-        for entry in self._list_other_sides(step, path):
-            known.update(self._contents.lines_of(entry).keys() - self._contents.lines_of(step.changes[path].new).keys())
-        new = [line for line in replacement.elements() if line not in known]
-        if len(new) == replacement.total() and 2 * len(new) >= len(gone):
+                replacement += edit.added.elements()
+        known = self._list_known_lines(step, place)
+        new = [line for line in replacement if line not in known]
+        if len(new) == len(replacement) and 2 * len(new) >= len(gone):
             return True
-        words = _list_words(gone)
-        return not _is_most(len(words - _list_words(new)), len(words))
+        words = _list_words(gone) - _list_words(known.intersection(replacement))
+        return bool(words) and not _is_most(len(words - _list_words(new)), len(words))
+
+    def _list_known_lines(self, step: Step, place: Place) -> set[str]:
+        """Return the lines of a file that cannot be a new version of a place, since they have existed without one."""
+        path = place.path
+        known: set[str] = set()
+        for entry in self._list_other_sides(step, path):
+            known.update(self._contents.lines_of(entry))
+        for other in self._steps.all:
+            if other is not step and path in other.changes and self._is_present(step, place, other.commit):
+                known.update(other.changes[path].added)
+        own = step.changes[path]
+        return known.difference(self._contents.lines_of(own.new)).union(own.removed)
 
     def _list_other_sides(self, step: Step, path: str) -> list[TreeEntry | None]:
         """Return the versions of a file that were made without the step's change."""
-        commits = [other.commit for other in self._steps.list_unrelated(step) if path in other.changes]
-        commits = [commit for commit in [self._start, *commits] if not self._git.contains(commit, step.commit)]
-        return [self._contents.find(commit, path) for commit in commits]
-
-    def _read_edits_since(self, step: Step, path: str) -> list[Edit]:
-        file: FileEdits | None = self._read_since(step).get(path)
-        return file.edits if file else []
+        if step not in self._sides:
+            self._sides[step] = list_other_sides(self._git, self._head, step.commit, since=step.base)
+            others = {other.commit for other in self._steps.list_unrelated(step)}
+            self._sides[step] += [commit for commit in others if not self._git.contains(commit, step.commit)]
+        return [self._contents.find(commit, path) for commit in self._sides[step]]
 
     def _read_since(self, step: Step) -> LineChanges:
         if step not in self._since:

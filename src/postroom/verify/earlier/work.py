@@ -69,7 +69,7 @@ class EarlierWork:
         self._contained = find_contained(git, head, [step.commit for step in self._steps.all])
         self._lost_places: dict[Step, list[Place]] = {}
         self._losses: dict[Step, Loss] = {}
-        search = LineSearch(git, self._contents, self._steps, head=head, start=start)
+        search = LineSearch(git, self._contents, self._steps, head=head)
         for step, missing in search.find_missing().items():
             self._judge_lines(search, step, missing)
 
