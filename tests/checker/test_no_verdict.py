@@ -14,6 +14,7 @@ from postroom.checker.launch import Launch
 from postroom.checker.pauses import pause_repeatedly
 from postroom.checker.running import CheckRunner
 from postroom.checker.verdicts import judge
+from postroom.core.check_requests import CheckRequest
 from postroom.core.work import Work
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.model import Interrupted
@@ -59,7 +60,8 @@ class Checks:
         )
         submission = replace(submission, wants_evidence=True)
         result = CheckRunner(launch).run(submission, lambda: False)
-        return judge(submission, result, Work(agent="ann", verdict="unchecked", check=command))
+        request = CheckRequest(id="1", kind="completion", agent="ann", todo_id="td_1", title="Work", directory=None)
+        return judge(submission, result, Work(agent="ann", verdict="unchecked", check=command), request)
 
 
 @pytest.fixture

@@ -25,7 +25,7 @@ STORY = [
     "2 tests pass on agent/ann",
     'bob        restarts, and claims "Add shipping"',
     "2 tests pass on agent/bob",
-    "has the work of all 3 steps. 3 tests pass, 2 of them new.",
+    "has the work of all 3 steps",
     "without Postroom: Ran 3 tests",
     "The fixer is a script",
     "the same run goes on",

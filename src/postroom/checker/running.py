@@ -28,7 +28,6 @@ from postroom.verify.mutation import find_sources
 from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
-from postroom.verify.reporting.counts import count_suite
 from postroom.verify.reporting.report import ChangeReport
 
 REUSE_S = 600
@@ -206,7 +205,7 @@ class CheckRunner:
             outcome=report.outcome,
             report=report,
             may_be_temporary=may_be_temporary,
-            counts=count_suite(checked.verification, report),
+            counts=checked.examine().counts(),
             losses=submission.earlier.examine(checked) if submission.earlier else [],
         )
 

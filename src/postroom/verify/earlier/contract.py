@@ -55,12 +55,13 @@ class Contracts:
     """Runs tests only where the results of the change's own checks, and the texts of the tests, leave a doubt."""
 
     def __init__(self, checked: CheckedChange, contents: Contents, steps: Steps) -> None:
-        self._checked = checked
+        self._verifier = checked.verifier
+        self._verification = checked.judge().verification
         self._recipe = checked.verifier.recipe
         self._head = checked.change.commit
         self._contents = contents
         self._steps = steps
-        self._on_head = Results(checked.verification)
+        self._on_head = Results(self._verification)
         self._has_names = bool(self._on_head.files - {""})
         self._bodies: dict[tuple[str, str], dict[str, set[Body]]] = {}
 
@@ -88,7 +89,7 @@ class Contracts:
     def run(self, commit: str, tests: Collection[Declared], *, name: str) -> Results:
         """Run the files of these tests on a commit."""
         only: dict[str, list[str]] = {}
-        results = self._checked.verification.results
+        results = self._verification.results
         for check in self._recipe.checks:
             result = results[check.name]
             files = sorted({test.path for test in tests if covers(check, test.path)})
@@ -97,7 +98,7 @@ class Contracts:
         if not only:
             return Results(Verification({}))
         usual_s = max(results[check].command.duration_s for check in only)
-        verifier = replace(self._checked.verifier, check_limit_s=hang_limit_s(usual_s, may_build_more=True))
+        verifier = replace(self._verifier, check_limit_s=hang_limit_s(usual_s, may_build_more=True))
         return Results(verifier.verify_twice(commit, name=name, only=only))
 
     def list_passing(self, step: Step) -> set[Declared]:
@@ -172,7 +173,7 @@ class Contracts:
         for path in self._list_test_paths(steps):
             if entry := self._contents.find(commit, path):
                 entries[path] = str(entry)
-        return commit_with(self._checked.verifier.git, self._head, entries, "Combine tests and code")
+        return commit_with(self._verifier.git, self._head, entries, "Combine tests and code")
 
     def _find_copies(self, test: Declared, commit: str) -> list[Declared]:
         """Return where the change has moved or renamed a test of `commit`, without editing it."""

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
+from postroom.core.work import SuiteCounts
 from postroom.git.limits import some_of
 from postroom.verify.coverage.model import FileLines
 from postroom.verify.environment.setups import is_manifest
@@ -21,6 +22,7 @@ from postroom.verify.evidence.observations import Observations
 from postroom.verify.model import Verification
 from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.recipe import covers, is_checked
+from postroom.verify.reporting.counts import count_suite
 from postroom.verify.reporting.report import ChangeReport, RunEntry, TestEntry
 from postroom.verify.runs import REASONS, FinishedRun, Run, Tree
 
@@ -160,6 +162,15 @@ class Assessment:
             obstacle=self.obstacle,
             cause=self.cause,
             runs=self._list_runs(),
+        )
+
+    def counts(self) -> SuiteCounts:
+        """Sum up the tests of a change that is accepted."""
+        return count_suite(
+            self._comparisons,
+            base=self._facts.change.base.name,
+            has_old_failures=self.outcome is Outcome.OLD_FAILURES,
+            sanitize=self._sanitize_text,
         )
 
     def explain_failures(self) -> str:

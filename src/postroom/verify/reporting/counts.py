@@ -1,29 +1,38 @@
-"""Sum up a report without a new failure, for the sentence of a plan's result."""
+"""Sum up the checks of a change without a new failure, for the sentence of a plan's result."""
+
+from collections.abc import Callable, Sequence
 
 from postroom.core.work import SuiteCounts
-from postroom.verify.evidence.comparison import has_many_failures
-from postroom.verify.evidence.model import MAX_PATHS
-from postroom.verify.evidence.tally import Tally, Test
-from postroom.verify.model import Verification
-from postroom.verify.outcome import Outcome
-from postroom.verify.reporting.report import ChangeReport
+from postroom.verify.evidence.comparison import Comparison, has_many_failures
+from postroom.verify.evidence.model import MAX_NAME, MAX_PATHS
 
 
-def count_suite(verification: Verification, report: ChangeReport) -> SuiteCounts:
-    """`verification` has the results of the checks on the report's change."""
-    tallies = {name: Tally(result.report, {}) for name, result in verification.results.items() if result.report}
-    compared = {test.check for test in report.tests if test.old}
+def count_suite(
+    comparisons: Sequence[Comparison], *, base: str, has_old_failures: bool, sanitize: Callable[[str], str]
+) -> SuiteCounts:
+    passed = 0
     new = 0
-    for test in report.tests:
-        if test.check in compared and test.old is None and test.new != "renamed":
-            new += tallies[test.check][Test(test.file, test.name)].passed
-    old_failures = [finding for finding in report.findings if finding.kind == "old_failures"]
+    failing: list[str] = []
+    has_many = False
+    for comparison in comparisons:
+        on_head = comparison.head.tally
+        if not on_head:
+            continue
+        passed += on_head.passed
+        failing += on_head.names(on_head.failing)
+        has_many |= has_many_failures(on_head)
+        if on_base := comparison.base_tally:
+            added = on_head.tests.keys() - on_base.tests.keys() - set(comparison.renamed.values())
+            new += sum(on_head[test].passed for test in added)
+    new = min(new, passed)  # only a test's own count has its subtests
+    if not has_old_failures:  # a command may repeat its failed tests, and pass
+        return SuiteCounts(passed=passed, new=new, base=base)
     return SuiteCounts(
-        passed=sum(tally.passed for tally in tallies.values()),
+        passed=passed,
         new=new,
-        base=report.base.name,
-        has_old_failures=report.outcome is Outcome.OLD_FAILURES,
-        failing=sum(finding.count for finding in old_failures),
-        failing_names=[name for finding in old_failures for name in finding.tests][:MAX_PATHS],
-        has_many_failures=any(map(has_many_failures, tallies.values())),
+        base=base,
+        has_old_failures=True,
+        failing=len(failing),
+        failing_names=[sanitize(name)[:MAX_NAME] for name in sorted(failing)[:MAX_PATHS]],
+        has_many_failures=has_many,
     )
