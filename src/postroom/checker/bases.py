@@ -67,12 +67,9 @@ class Bases:
         """Join the todo's start with what the agent has merged or rebased onto, such as these earlier `steps`."""
         git = self._git
         start = self._start
-        commit = self._files.commit
-        if self._follows_start:
-            keeps_start = keeps_files(git, commit, old=start.head, new=start.commit)
-        else:
-            keeps_start = has_changes_of(git, commit, start.commit)
-        merged = git.independent([start.commit, *steps] if keeps_start else steps)
+        beginnings = [start.commit, *(leftover.base for leftover in start.leftovers if git.resolve(leftover.base))]
+        kept = next(filter(self._has_files_of, beginnings), None)  # the agent may have removed the leftovers
+        merged = git.independent([kept, *steps] if kept else steps)
         others = [start.commit, *merged, *self._list_default_tips()]
         todo_id = self._request.todo_id
         forks = find_forks(git, list_tips(git, self._files), todo_id=todo_id, since=self._starts[0].time, others=others)
@@ -111,6 +108,11 @@ class Bases:
     def find_reference(self, own: Base) -> Base:
         """Return the commit on which a failure has to be seen too, to count as old."""
         return self._find_first_claim() or (Base(self._start.commit, START) if self._follows_start else own)
+
+    def _has_files_of(self, beginning: str) -> bool:
+        if self._follows_start:
+            return keeps_files(self._git, self._files.commit, old=self._start.head, new=beginning)
+        return has_changes_of(self._git, self._files.commit, beginning)
 
     def _find_first_claim(self) -> Base | None:
         for start in self._request.plan_starts:

@@ -64,7 +64,7 @@ def judge(submission: Submission, result: Result, work: Work, request: CheckRequ
     work = replace(work, verdict=verdict, summary=summary, warnings=[*reported, *lasting], lasting_warnings=lasting)
     if result.blames_change or result.is_expected_to_work:
         failure = describe_failure(result, f"{work.revision}, in {work.directory}")
-        lines = [*submission.warnings, failure] if result.blames_change else [failure, *submission.warnings]
+        lines = [failure, *(f"⚠️ {warning}" for warning in submission.warnings)]
         return Judgement(work, "\n".join(lines), True, findings, question=_ask_person(result, work))
     losses = submission.losses if result.losses is None else result.losses
     if untold := _list_untold(losses, request):
