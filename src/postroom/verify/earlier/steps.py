@@ -38,7 +38,7 @@ class Steps:
             for predecessor in predecessors:
                 self._before[predecessor].append(id)
 
-        observers = [step for step in steps if step.handover.work.has_seen_predecessors]
+        observers = [step for step in steps if step.handover.is_trusted and step.handover.work.has_seen_predecessors]
         observed = _follow(after, [step.id for step in observers])
         self._carriers: dict[str, list[Step]] = defaultdict(list)
         for step in observers:
