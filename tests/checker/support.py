@@ -22,6 +22,7 @@ class Cart(unittest.TestCase):
     def test_total(self): self.assertEqual(total([1, 2]), 3)
 """
 BREAK = "sed -i 's/sum(prices)/max(prices)/' src/cart.py"
+COMMIT = "git add -A; git commit -qm Work"
 _END = "-- exit code "
 
 
@@ -44,6 +45,26 @@ def feature(name, *, commits=True):
     test += f"    def test_{name}(self): assert {name}.run() == 1\n"
     script = f"printf 'def run():\\n    return 1\\n' > src/{name}.py; printf %s {shlex.quote(test)} > test_{name}.py"
     return f"{script}; git add .; git commit -qm {name}" if commits else script
+
+
+def append_feature(name):
+    """Return the commands that add a function and its test to the ends of the shop's files."""
+    function = rf"printf 'def {name}():\n    return \"{name}\"\n' >> src/cart.py".replace('\\"', '"')
+    test = f"echo '    def test_{name}(self): self.assertTrue(__import__(\"cart\").{name}())' >> test_cart.py"
+    return f"{function}; {test}; {COMMIT}"
+
+
+def do_step(agent, id, script):
+    claimed = agent.claim(id)
+    agent.do(claimed["merge_command"] or ":")
+    agent.do(script)
+    return agent.complete(id)
+
+
+def result_of(team, plan):
+    [result] = team.ask("plan", "show", plan)["results"]
+    assert team.run("plan", "show", plan).splitlines()[-1] == result["text"]
+    return result
 
 
 class Output(NamedTuple):

@@ -4,35 +4,14 @@ import json
 
 import pytest
 
-from checker.support import BREAK, feature
+from checker.support import BREAK, COMMIT, append_feature, do_step, feature, result_of
 from runners.repositories import sh
 
-COMMIT = "git add -A; git commit -qm Work"
 KEEP_OURS = f"{{ git checkout -q --ours .; {COMMIT}; }}"
-
-
-def append_feature(name):
-    """Return the commands that add a function and its test to the ends of the shop's files."""
-    function = rf"printf 'def {name}():\n    return \"{name}\"\n' >> src/cart.py".replace('\\"', '"')
-    test = f"echo '    def test_{name}(self): self.assertTrue(__import__(\"cart\").{name}())' >> test_cart.py"
-    return f"{function}; {test}; {COMMIT}"
-
-
-def do_step(agent, id, script):
-    claimed = agent.claim(id)
-    agent.do(claimed["merge_command"] or ":")
-    agent.do(script)
-    return agent.complete(id)
 
 
 def insist(agent, id, reason):
     return json.loads(agent.do(f"postroom todo complete {id} --result '{reason}' --json"))["work"]
-
-
-def result_of(team, plan):
-    [result] = team.ask("plan", "show", plan)["results"]
-    assert team.run("plan", "show", plan).splitlines()[-1] == result["text"]
-    return result
 
 
 @pytest.mark.parametrize("restores", [True, False])

@@ -4,7 +4,12 @@ import shutil
 
 from engines import on_sqlite
 from postroom import NewTodo
+from postroom.core.auth.model import Caller
+from postroom.core.repository import repository_name
 from postroom.queue.todos import retention
+from postroom.queue.todos.lineage import read_lineage
+from postroom.runners.handover import add_missing_work
+from postroom.runners.model import StartDecision
 from runners.rig import make_repository
 from runners.support import git
 
@@ -112,3 +117,47 @@ async def test_retention_keeps_the_work_that_a_later_step_starts_from(rig, monke
     for _ in range(4):
         await rig.post.let_pass(15 * 86_400)
     assert (await rig.boss.list_todos()).todos == []
+
+
+async def test_a_finished_todo_gets_its_work_once_another_depends_on_it(rig):
+    await rig.configure(WRITE, check="true")
+    first, run = await rig.finish(await rig.create("Step a"))
+    assert first.work is None
+    later = await rig.create("Review", queue="reviews", after=[first.id])
+    [predecessor] = (await rig.boss.get(later)).after
+    assert predecessor.work["commit"] == run.commit
+    assert predecessor.work["verdict"] == "passed"
+
+
+async def test_a_step_that_an_earlier_release_has_finished_gets_its_work(rig):
+    await rig.configure(WRITE, check="true")
+    [id] = await plan(rig, a="")
+    _, run = await rig.finish(id)
+    await rig.runners.db.transaction(lambda tx: tx.execute("update todos set work = null"))
+    await add_missing_work(rig.runners.db, None, daemon=run.daemon)
+    assert (await rig.boss.get(id)).work["commit"] == run.commit
+
+
+async def test_a_forks_code_is_withheld_from_terminals_until_it_is_approved(rig):
+    async def decide(runner, todo):
+        return StartDecision(has_foreign_code=todo.title == "Step a")
+
+    rig.runners.before_start = decide
+    await rig.configure(WRITE)
+    fork, after_fork = await plan(rig, a="", b="a")
+    _, run = await rig.finish(after_fork)
+    assert files(rig.shop, run) == ["a", "b"]
+    last = await rig.create("Merge", queue="reviews", after=[after_fork])
+    lead = Caller("lead", "agent", repository=repository_name(rig.shop))
+    todos = rig.post.app.state.todos
+
+    for approved in (fork, after_fork):
+        todo = await todos.get(lead, last)
+        assert todo.merge_command is None
+        assert f"postroom todo approve {approved}" in todo.warnings[0]
+        assert not (await read_lineage(todos.db, last)).predecessors[-1].is_trusted
+        await rig.boss.request("POST", f"/v1/todos/{approved}/approve", {})
+    todo = await todos.get(lead, last)
+    assert run.commit[:12] in todo.merge_command
+    assert todo.warnings == ()
+    assert all(handover.is_trusted for handover in (await read_lineage(todos.db, last)).predecessors)

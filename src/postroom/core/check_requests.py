@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Literal
 
-from postroom.core.work import Checkout, Work
+from postroom.core.work import Checkout, Work, command_to_approve
 
 Kind = Literal["start", "completion", "verify"]
 """Record the files at a claim, judge a proposed completion, or report on the files for the `verify` tool."""
@@ -44,9 +44,13 @@ class Handover:
     work: Work
     name: str = ""
     """Its ref in its plan."""
+    is_merged: bool = False
+    """Its pull request is merged."""
 
     def describe(self) -> str:
         approval = "" if self.is_trusted else ", which is not approved"
+        if self.work.unapproved:
+            approval += f" until a person runs `{command_to_approve(self.work.unapproved)}`"
         return f"{self.name or self.todo_id} by {self.work.agent} ({self.work.commit:.12}{approval})"
 
 

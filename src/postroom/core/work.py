@@ -1,4 +1,4 @@
-"""Where an agent in a terminal has left a todo's work, and what its check has shown."""
+"""Where an agent has left a todo's work, and what its check has shown."""
 
 import json
 import re
@@ -98,6 +98,12 @@ class Work(Checkout):
     """The report is about all changes since the plan's start, and not only about those of this last step."""
     lasting_warnings: list[str] = field(default_factory=list)
     """Those of the warnings that the check of a later step cannot clear, such as that earlier work was dropped."""
+    run_id: str | None = None
+    """The run that has made it, if a runner has."""
+    has_foreign_code: bool = False
+    """Whether `commit` has code from a fork."""
+    unapproved: list[str] = field(default_factory=list)
+    """The ids of the todos that a person has to approve before a check in a terminal gets `commit`."""
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -172,6 +178,10 @@ class Work(Checkout):
 def command_to_merge(commits: list[str]) -> str:
     """One merge of several commits would give up at a conflict. `--ff` overrides a user's `merge.ff = only`."""
     return " && ".join(f"git merge --ff --no-edit {commit[:12]}" for commit in dict.fromkeys(commits))
+
+
+def command_to_approve(todo_ids: list[str]) -> str:
+    return " && ".join(f"postroom todo approve {id}" for id in todo_ids)
 
 
 def _require_whole_id(name: str, commit: str | None) -> None:

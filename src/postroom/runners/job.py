@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any, Literal, TypedDict
 
 from postroom.core.files import write_atomically
+from postroom.core.work import SuiteCounts
 from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.config import SandboxConfig
 from postroom.verify.evidence.model import Finding
@@ -20,7 +21,7 @@ MAX_COUNT = 10**12
 
 
 class Inherited(TypedDict):
-    """The work of a predecessor's run."""
+    """The work of a predecessor. That of an agent in a terminal has no `base_commit`, and may have no `branch`."""
 
     branch: str
     commit: str
@@ -107,6 +108,14 @@ class Start:
 
     merge: list[str] = field(default_factory=list)
     inherited: list[Inherited] = field(default_factory=list)
+    step_id: str = ""
+    """The todo with predecessors or dependents whose work the run makes: its own, or the one that it follows up."""
+    lineage: dict[str, Any] = field(default_factory=dict)
+    """The fields of that todo's `Lineage`."""
+    before_step: str = ""
+    """The commit that earlier todos of the subject have left."""
+    known_losses: list[str] = field(default_factory=list)
+    """The warnings about lost work that the subject's last done run has ended with."""
     published: list[str] = field(default_factory=list)
     is_merged: bool = False
     may_decline: bool = False
@@ -314,6 +323,19 @@ class Observations:
     output_tokens: int = 0
     cost_usd: float | None = None
     unreported_usd: float | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StepReport:
+    """What a done run has seen of its work as a step of a plan. `Work` describes most fields."""
+
+    todo_id: str
+    base: str
+    tests: SuiteCounts | None = None
+    is_whole_plan: bool = False
+    has_predecessors: bool = False
+    lack: str = ""
+    """Which earlier steps are wholly gone."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -12,7 +12,7 @@ from pydantic import Field
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.forges.model import Attachment
 from postroom.runners.configuration.gaps import Gap
-from postroom.runners.job import MAX_COUNT, Review, section_key
+from postroom.runners.job import MAX_COUNT, Review, StepReport, section_key
 from postroom.verify.evidence.model import Finding, fails_check, lacks_verdict
 
 Phase = Literal["prepare", "setup", "agent", "verify", "person", "check", "save", "evidence", "review"]
@@ -392,3 +392,4 @@ class Report(Progress):
     note: Note = ""
     retry: bool = True
     pause: PauseRequest | None = None
+    step: StepReport | None = None

@@ -317,3 +317,43 @@ left join runs on todos.state = 'done' and runs.id = (
 )
 where todos.id in (select after_id from dependencies where todo_id {in ids})
 order by todos.id;
+
+-- name: steps_of_subject
+-- The todos with predecessors or dependents that have had runs about a subject, the latest first.
+select todos.id, state = 'done', coalesce(merge_state, '') = 'merged' from runs
+join todos on todos.id = todo_id
+where runs.subject = :subject and linked and not is_review
+group by todos.id
+order by max(runs.id) desc;
+
+-- fragment: lacking_work
+-- The linked todos that a run has done without leaving `work`, each with the last successful run on its branch.
+select todos.id, runs.* from runs as own
+join todos on todos.id = own.todo_id and todos.lease_id = own.lease_id
+join runs on runs.id = (
+  select max(id || '') from runs as later
+  where later.subject = own.subject and not later.is_review and (later.outcome = 'done' or later.id = own.id)
+)
+where linked and state = 'done' and work is null and not own.is_review and runs.repository is not null
+  and coalesce(runs.daemon, :daemon) = :daemon;
+
+-- name: all_without_work
+{runners.lacking_work};
+
+-- name: without_work
+{runners.lacking_work} and own.todo_id in (
+  select id from todos where id {in ids} union select after_id from dependencies where todo_id {in ids}
+);
+
+-- name: add_work
+update todos set work = :work
+where id = :id and state = 'done' and work is null;
+
+-- name: replace_work
+update todos set work = :work
+where id = :id and state = 'done';
+
+-- name: replace_handed_over
+-- The published form of a commit has the same files.
+update todos set work = replace(work, '"commit": "' || :old, '"commit": "' || :commit)
+where id in (select todo_id from runs where subject = :subject) and work is not null;

@@ -12,6 +12,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.auth.service import Auth
 from postroom.core.db import Transaction
 from postroom.core.settings import Runner, Settings
+from postroom.core.work import Work
 from postroom.errors import Conflict, NotFound
 from postroom.git.authorship import Authorship
 from postroom.queue.todos.blocking import Blocking
@@ -24,6 +25,7 @@ from postroom.runners.configuration.limits import NO_LIMITS, MachineLimits
 from postroom.runners.fleet import Fleet
 from postroom.runners.gates.model import IssueBudget
 from postroom.runners.gates.service import Gates
+from postroom.runners.handover import add_missing_work, list_earlier_work
 from postroom.runners.job import RunFiles
 from postroom.runners.launch import Launcher
 from postroom.runners.machines.logs import SharedLogs
@@ -103,10 +105,19 @@ class Runners:
         self.reports = Reports(self._scheduler, self._secrets, self.takes)
         auth.identify_run = self.reports.identify
         blocking.todos.leases.intercept = self.reports.propose
+        blocking.todos.transitions.on_linked.append(self._add_missing_work)
 
     async def run(self) -> None:
         """Start runs until cancelled."""
         await self._scheduler.run()
+
+    async def _add_missing_work(self, tx: Transaction, ids: Sequence[str]) -> None:
+        if self._scheduler.fleet.members:
+            await add_missing_work(tx, ids, daemon=self.machines.daemon)
+
+    async def list_earlier_work(self, run: Run) -> list[Work]:
+        """Return the work of all steps that a run's branch may build on."""
+        return await list_earlier_work(self.db, run)
 
     async def tick(self) -> None:
         """Hold untrusted todos for approval, and send this machine's heartbeat."""

@@ -1,12 +1,15 @@
 """Runs, their tokens, pauses and costs in the database."""
 
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Collection
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import takewhile
+from pathlib import Path
 
+from postroom.core.check_requests import Handover
 from postroom.core.db import Database, Transaction
+from postroom.core.repository import repository_name
 from postroom.core.settings import Runner
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
@@ -137,6 +140,7 @@ class RunStore:
     async def note_push(self, run: Run, commit: str) -> None:
         async def note(tx: Transaction) -> None:
             await tx.run("runners.replace_commit", id=run.id, commit=commit)
+            await tx.run("runners.replace_handed_over", subject=run.subject, old=run.commit, commit=commit)
             await tx.run(
                 "runners.mark_pushed", id=run.id, subject=run.subject, daemon=run.daemon, started_at=run.started_at
             )
@@ -158,8 +162,9 @@ class RunStore:
         """Return the number of a run's proposals, and the last one."""
         return await Proposals(self.db).latest(run.todo_id, run.lease_id)
 
-    async def inherited(self, todo: Todo, repository: str) -> list[Inherited]:
-        """Return the work of a todo's ancestors. A run in the same repository has that of its own ancestors already."""
+    async def inherited(self, todo: Todo, repository: str, handovers: Sequence[Handover]) -> list[Inherited]:
+        """Return the work of a todo's ancestors. A checked step in the same repository has that of its own already."""
+        from_terminals = _select_from_terminals(handovers, repository)
         work: list[Inherited] = []
         seen: set[str] = set()
         ids = [todo.id] if todo.after else []
@@ -169,8 +174,11 @@ class RunStore:
             ids = []
             for id, is_merged, folder, branch, commit, base_commit, has_foreign_code, has_own_run in rows:
                 seen.add(id)
-                if folder != repository or not has_own_run:
+                terminal, has_ancestors = from_terminals.get(id, (None, folder == repository and has_own_run))
+                if not has_ancestors:
                     ids.append(id)
+                if terminal:
+                    work.append(terminal)
                 if branch:
                     work.append(
                         Inherited(
@@ -284,3 +292,24 @@ async def _pause(tx: Transaction, runner: str, pause: PauseRequest) -> None:
         ends_at=int(1000 * min(max(pause.resets_at or 0, 0), 1e12)),
         default_ms=BASE_PAUSE_MS if pause.cause == "broken_base" else PAUSE_MS,
     )
+
+
+def _select_from_terminals(handovers: Sequence[Handover], repository: str) -> dict[str, tuple[Inherited, bool]]:
+    """Return by todo what agents in terminals have committed, and whether it has the work before it."""
+    name = repository_name(Path(repository))
+    has_foreign_code = any(handover.work.has_foreign_code and not handover.is_merged for handover in handovers)
+    selected = {}
+    for handover in handovers:
+        work = handover.work
+        is_wanted = handover.is_trusted and not handover.is_merged and work.verdict != "unchanged"
+        if is_wanted and work.commit and not work.run_id and work.repository == name:
+            inherited = Inherited(
+                branch="" if work.is_uncommitted else work.branch or "",
+                commit=work.commit,
+                base_commit="",
+                repository=work.clone or work.directory or "",
+                is_merged=False,
+                has_foreign_code=has_foreign_code,
+            )
+            selected[handover.todo_id] = (inherited, work.has_seen_predecessors)
+    return selected

@@ -1,5 +1,7 @@
 """A step waits for the merge of its predecessor's pull request."""
 
+import pytest
+
 from engines import on_sqlite
 from issues.publishing.project import Project, settle
 from standins.forges.driver import git
@@ -37,3 +39,16 @@ async def test_a_step_waits_only_if_its_predecessor_gets_a_pull_request(post, ho
         assert await settle(post) == []
         blocked.append((await anna.get(second)).blocked)
     assert blocked == [None, "dependency"]
+
+
+@on_sqlite
+@pytest.mark.real_run
+async def test_lost_work_is_named_in_the_pull_request_and_the_published_commit_is_handed_over(post, hosted, anna):
+    project = Project(post, hosted)
+    await project.configure()
+    first = await project.work("echo tax > tax", subject="tax", facts={"number": ""})
+    second = await project.work("rm -f tax; echo fee > fee; echo No taxes", after=[first.id], wait_for="done")
+    [body] = [pull.body for pull in hosted.pulls() if "is missing from" in pull.body]
+    assert "No taxes" in body
+    assert second.work.verdict == "incomplete"
+    assert second.work.commit == hosted.branches()[second.work.branch]

@@ -1,10 +1,12 @@
 """The rules of pushing, with real git and without a run. Those marked `contract` also hold for the stand-in."""
 
 import json
+from dataclasses import replace
 
 import pytest
 
 from issues.marks import on
+from postroom.core.work import Work
 from postroom.forges.errors import Rejected, Temporary
 from postroom.git.repository import DOMAIN
 from postroom.runners.workspaces.push import CommitPolicy, PushRequest, push_branch
@@ -110,6 +112,21 @@ def test_local_commits_are_not_published(clone, hosted):
         clone.push(clone.work("cart"))
     assert 'set base = "origin/main"' in refusal.value.hint
     assert list(hosted.branches()) == ["main"]
+
+
+def test_a_terminals_commit_is_published_without_the_users_own_below_it(clone, hosted):
+    private = clone.store.commit(clone.store.tree(clone.base), [clone.base], "Private")
+    step = clone.store.commit(clone.store.tree(clone.base), [private], "A step")
+    base = clone.base
+    clone.base = step
+    run = replace(clone.work("cart"), base_commit=base)
+    earlier_work = [Work(agent="ann", verdict="passed", commit=step, base=private)]
+    with pytest.raises(Rejected, match=f"no checked step has made: {private[:10]}$"):
+        clone.push(run, earlier_work=earlier_work)
+    assert list(hosted.branches()) == ["main"]
+
+    git(clone.folder, "push", str(hosted.folder), f"{private}:refs/heads/mine")
+    assert clone.push(run, earlier_work=earlier_work).is_sent
 
 
 def test_tags_are_not_published(clone, hosted):

@@ -86,6 +86,7 @@ class Pusher:
             commit_policy=await self._runners.commit_policy_for(
                 work.runs, message=message, searches=secret_hold not in released
             ),
+            earlier_work=await self._runners.list_earlier_work(work.run),
             counterpart=destination.branch,
             is_merged=work.run.started_at <= merged_at,
             may_send=not pull or auto_merge_hold in released or not await work.forge.merges_by_itself(pull.number),

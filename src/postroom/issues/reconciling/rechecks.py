@@ -27,7 +27,7 @@ from postroom.runners.rechecks.recheck_model import RecheckRequest, RecheckResul
 from postroom.runners.service import Runners
 from postroom.sources.polling.model import Poll
 from postroom.sources.registry import Sources
-from postroom.verify.evidence.model import PAGES, REVIEWS, Finding, with_review
+from postroom.verify.evidence.model import ABOUT_PLAN, PAGES, REVIEWS, Finding, with_review
 
 QUIET_S = 90
 """How long the branches must rest before a check, so that a burst of merges gets only one."""
@@ -165,6 +165,7 @@ def _after_check(stored: StoredEvidence, result: RecheckResult, *, base: str) ->
         kept = _outdate([finding for finding in kept if finding.kind in REVIEWS])
         if paths:
             kept.append(Finding("pages_pending", paths, len(paths), base=base, commit=stored.tip))
+    kept += [finding for finding in block.findings if finding.kind in ABOUT_PLAN]
     return block.model_copy(update={"commit": stored.head, "findings": with_review(result.findings, kept)})
 
 

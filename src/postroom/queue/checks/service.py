@@ -171,7 +171,7 @@ class Checks:
         for todo, id in zip(claimed, ids, strict=True):
             for check in await self._store.find("get", id=id):
                 if check.answer:
-                    todo.warnings = tuple(read_start(check.answer).warnings)
+                    todo.warnings += tuple(read_start(check.answer).warnings)
 
     async def _propose(self, caller: Caller, outcome: Outcome) -> bool:
         """Take a completion that the queue has held back. Return False if it was refused for another reason."""

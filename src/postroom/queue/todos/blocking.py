@@ -33,9 +33,16 @@ class Blocking:
             self.transitions.publish(blocked)
 
     async def approve(self, caller: Caller, id: str, event_id: str | None = None) -> Todo:
-        """Trust a todo's text. With `event_id`, refuse if a later event has replaced the text that the caller read."""
+        """Trust a todo's text, and the fork's code in its work.
+
+        With `event_id`, refuse if a later event has replaced the text that the caller read.
+        """
         caller.check_admin()
-        id = (await self.todos.get(caller, id)).id
+        todo = await self.todos.get(caller, id)
+        id = todo.id
+        if todo.work and todo.work.unapproved and not event_id:
+            approved = replace(todo.work, unapproved=[])
+            await self.db.run("blocking.approve_work", id=id, commit=todo.work.commit, work=approved.dump())
 
         async def approve(tx: TodoTransaction) -> bool:
             was_blocked = await tx.run("blocking.awaits_approval", id=id)

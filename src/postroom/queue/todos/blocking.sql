@@ -86,6 +86,11 @@ set trusted = true, approved_by = :name, approved_at = {now}, updated_at = {now}
 where id = :id and not trusted and (event_id = :event_id or cast(:event_id as text) is null)
 returning id, queue;
 
+-- name: approve_work
+-- A follow-up may just have replaced the commit.
+update todos set work = :work, updated_at = {now}
+where id = :id and work like '%"commit": "' || :commit || '"%';
+
 -- name: next_unapproved
 select id, queue from todos
 where id in (

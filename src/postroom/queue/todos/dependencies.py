@@ -7,6 +7,7 @@ from graphlib import CycleError, TopologicalSorter
 
 from postroom.core.db import Database, Row, Transaction
 from postroom.errors import Invalid, NotFound
+from postroom.queue.todos.lineage import read_lineage
 from postroom.queue.todos.model import Created, Predecessor, Todo
 from postroom.queue.todos.requests import NewTodo
 
@@ -111,3 +112,8 @@ class Dependencies:
             found[id].append(Predecessor(*row))
         for todo in linked:
             todo.after = tuple(found[todo.id])
+        ids = [todo.id for todo in linked if any(each.work and each.work.commit for each in todo.after)]
+        for (id,) in await self.db.run("lineage.after_strangers", ids=ids) if ids else ():
+            works = {handover.todo_id: handover.work for handover in (await read_lineage(self.db, id)).predecessors}
+            for predecessor in found[id]:
+                predecessor.work = works.get(predecessor.id, predecessor.work)

@@ -27,9 +27,24 @@ select todo_id, after_id from dependencies
 where todo_id {in ids};
 
 -- name: handovers
-select id, trusted, work, (select min(ref) from plan_steps where todo_id = todos.id) from todos
+select id, trusted, work, (select min(ref) from plan_steps where todo_id = todos.id),
+       coalesce(merge_state, '') = 'merged'
+from todos
 where id {in ids} and state = 'done' and work is not null
 order by id;
+
+-- name: after_strangers
+-- Those of some todos that come after the work of a stranger or on a fork, directly or not.
+with recursive earlier (todo_id, id) as (
+  select todo_id, after_id from dependencies where todo_id {in ids}
+  union
+  select earlier.todo_id, after_id from earlier join dependencies on dependencies.todo_id = earlier.id
+)
+select distinct todo_id from earlier
+where (
+  select work is not null and (not trusted or exists (select 1 from runs where runs.todo_id = todos.id and has_foreign_code))
+  from todos where todos.id = earlier.id
+);
 
 -- name: plan
 -- The todo's ref, the creator's checkout, and whether the todo comes after all other steps.

@@ -11,13 +11,17 @@ from pydantic_core import from_json
 
 from postroom.core.fields import StoredJson, Time, show_time
 from postroom.core.operations import render
-from postroom.core.work import Work, command_to_merge
+from postroom.core.work import Work, command_to_approve, command_to_merge
 
 State = Literal["pending", "claimed", "done", "failed"]
 Blocked = Literal["approval", "answer", "dependency", "subject"]
 OnFailure = Literal["hold", "cancel", "run"]
 WaitFor = Literal["merge", "done"]
 MergeState = Literal["open", "merged", "closed"]
+_WITHHELD_WORK = (
+    "The commit of {id} is withheld, since it may have code of a fork or a stranger, which a check would run with your "
+    "user's rights. Do not merge it. Ask your user to read it, and to run: {command}"
+)
 WITHHELD = "(withheld until approved)"
 NEVER = 253_370_764_800_000
 """The stored `available_at` of a blocked todo."""
@@ -157,7 +161,7 @@ class Todo:
     merge_command: str | None = None
     """Not a column: merges the commits of its predecessors in the caller's repository."""
     warnings: tuple[str, ...] = ()
-    """Not a column: what the checker of the agent that has just claimed it says about that agent's folder."""
+    """Not a column: which commits are withheld, and what the claiming agent's checker says about its folder."""
 
     @property
     def is_finished(self) -> bool:
@@ -205,13 +209,19 @@ class Todo:
 
     def offer_merge(self, repository: str | None) -> None:
         """Set `merge_command` for an agent in this repository. Unapproved work is left out, since checks run it."""
-        handed_over = [each.work for each in self.after if each.trusted and each.standing == "done" and each.work]
         commits = []
-        for work in handed_over:
+        warnings = []
+        for predecessor in self.after:
+            work = predecessor.work
+            if not (predecessor.standing == "done" and work and work.commit and work.repository == repository):
+                continue
             is_in_own_folder = work.is_uncommitted and work.agent == self.owner  # git would refuse to overwrite it
-            if work.commit and work.repository == repository and not is_in_own_folder:
+            if work.unapproved:
+                warnings.append(_WITHHELD_WORK.format(id=predecessor.id, command=command_to_approve(work.unapproved)))
+            elif predecessor.trusted and not is_in_own_folder:
                 commits.append(work.commit)
         self.merge_command = command_to_merge(commits) or None
+        self.warnings = tuple(dict.fromkeys([*self.warnings, *warnings]))
 
     def as_json(self) -> dict[str, Any]:
         """Return what pydantic would, in a quarter of the time."""

@@ -10,12 +10,13 @@ from postroom.detect.model import FailedTrial
 from postroom.errors import Conflict, Forbidden, Invalid, PostroomError
 from postroom.programs import program_for
 from postroom.queue.todos.leases import Refusals
-from postroom.queue.todos.requests import Lease, Outcome
+from postroom.queue.todos.requests import Completion, Lease, Outcome
 from postroom.review.answer import read_result
 from postroom.runners.active.run_secrets import RunSecrets
 from postroom.runners.active.takes import Takes
 from postroom.runners.gates.model import find_plan_fault
 from postroom.runners.gates.service import Gates
+from postroom.runners.handover import describe_work
 from postroom.runners.job import ClaimState, Directive
 from postroom.runners.model import TAKE, Progress, Report, Run
 from postroom.runners.scheduling.scheduler import Scheduler
@@ -112,9 +113,17 @@ class Reports:
         if report.outcome == "done" and await self._gates.is_planning(run):
             report = await self._ask_about_plan(run, report)
         outcome = await self._outcome(run, report)
+        step = report.step if report.outcome == "done" else None
+        if step:
+            [observed] = await self.store.find("get", id=run.id)
+            work = describe_work(observed, step.todo_id, step)
+            if step.todo_id == run.todo_id:
+                outcome = Completion.of(outcome, work)
         [refusal] = await self.todos.leases.finish(_agent(run), [outcome])
         if refusal is not None:
             return "stopped", "its todo was taken back"
+        if step and step.todo_id != run.todo_id and (report.changed or report.check_exit_code is not None):
+            await self.store.db.run("runners.replace_work", id=step.todo_id, work=work.dump())
         if not report.retry:  # under a supervisor of release 0.2, the agent's `fail` has already ended the attempt
             await self.todos.refuse(run.todo_id, report.note)
         return report.outcome, report.note

@@ -4,6 +4,7 @@ import hashlib
 import re
 from collections.abc import Collection, Sequence
 from dataclasses import asdict, fields, replace
+from itertools import takewhile
 from pathlib import Path
 
 from postroom.core.auth.service import new_token
@@ -14,6 +15,7 @@ from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
 from postroom.runners.configuration.variants import agents_of, config_of
 from postroom.runners.fleet import RunnerProgram
+from postroom.runners.handover import PlanStep
 from postroom.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Take, Task
 from postroom.runners.model import Run, StartDecision
 from postroom.runners.scheduling.prompt import list_rules, list_sections, summarize, write_prompt
@@ -30,6 +32,7 @@ def build_job(
     earlier: Sequence[Run],
     start: StartDecision,
     inherited: Sequence[Inherited] = (),
+    step: PlanStep | None = None,
     lost_mail: str = "",
     private: Collection[str] = (),
     take: Take | None = None,
@@ -93,7 +96,7 @@ def build_job(
         branch=branch,
         config=config,
         policy=Policy(**{field.name: getattr(runner, field.name) for field in fields(Policy)}),
-        start=_build_start(todo, start, earlier, inherited),
+        start=_as_step(_build_start(todo, start, earlier, inherited), step, earlier),
         task=task,
         take=take,
         slot=Slot(
@@ -125,6 +128,21 @@ def _build_start(todo: Todo, decision: StartDecision, earlier: Sequence[Run], in
         superseded_runs=_find_superseded(earlier),
         expired_runs=[run.id for run in earlier if run.outcome == "expired"],
         **decided,
+    )
+
+
+def _as_step(start: Start, step: PlanStep | None, earlier: Sequence[Run]) -> Start:
+    if not step:
+        return start
+    before = takewhile(lambda run: run.todo_id != step.id, earlier)
+    commits = [run.commit for run in before if run.commit]
+    evidence = next((run.evidence for run in reversed(earlier) if run.outcome == "done"), ())
+    return replace(
+        start,
+        step_id=step.id,
+        lineage=asdict(step.lineage),
+        before_step=commits[-1] if commits else "",
+        known_losses=[finding.reason for finding in evidence if finding.kind == "lost_work"],
     )
 
 

@@ -26,6 +26,7 @@ from postroom.runners.configuration.variants import variants
 from postroom.runners.fleet import Fleet, Member, RunnerProgram
 from postroom.runners.gates.model import Gate
 from postroom.runners.gates.service import Gates
+from postroom.runners.handover import add_missing_work, find_step
 from postroom.runners.job import Job, RunFiles, Take
 from postroom.runners.machines.service import Machines
 from postroom.runners.model import Pause, Run, StartDecision
@@ -87,6 +88,7 @@ class Scheduler:
         self._launching: set[str] = set()
         """The runs whose first supervisor is about to start, with credentials that a later one lacks."""
         self._inspect_at = 0.0
+        self._has_added_work = False
 
     async def run(self) -> None:
         """Schedule after each signal and once a second, until cancelled."""
@@ -133,6 +135,9 @@ class Scheduler:
     async def _schedule(self, tasks: asyncio.TaskGroup) -> None:
         fleet = self.fleet
         self._starting = {name: task for name, task in self._starting.items() if not task.done()}
+        if fleet.members and not self._has_added_work:
+            await add_missing_work(self.db, None, daemon=self._machines.daemon)
+            self._has_added_work = True
         await self._inspect_if_due(fleet)
         await self.refresh()
         await self._ensure_supervisors()
@@ -252,7 +257,9 @@ class Scheduler:
         if runner.pause_on_broken_base and (take or todo.thread in await self.store.exemptions(runner.name)):
             decision = replace(decision, accepts_broken_base=True)
         earlier = await self.store.find("for_subject", subject=todo.thread)
-        inherited = await self.store.inherited(todo, str(runner.repository.resolve()))
+        step = None if decision.is_review else await find_step(self.db, todo)
+        handovers = step.lineage.predecessors if step else []
+        inherited = await self.store.inherited(todo, str(runner.repository.resolve()), handovers)
         lost_mail = "" if decision.is_review else await self._lost_mail.quote(earlier)
         job = build_job(
             todo=without_postponements(todo, runner, earlier),
@@ -263,6 +270,7 @@ class Scheduler:
             earlier=earlier,
             start=decision,
             inherited=inherited,
+            step=step,
             lost_mail=lost_mail,
             private=self.secrets.files,
             take=take,

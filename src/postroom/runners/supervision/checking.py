@@ -141,6 +141,9 @@ class RunChecks:
         self._journal.observations.evidence = self._evidence[commit]
         return self._evidence[commit]
 
+    def has_results(self, commit: str) -> bool:
+        return commit in self._checked
+
     def checked(self, commit: str) -> CheckedChange:
         """Return a commit with the results of its checks, which are empty if the recipe has none."""
         if commit in self._checked:

@@ -321,7 +321,8 @@ def _after_inspection(state: RunState, inspected: Inspected) -> Transition:
     """End the run, unless there are remarks and the author has not had a turn for them."""
     assert state.last_turn
     assert state.verdict
-    if state.before_remarks or not _can_go_on(state) or not inspected.remarks:
+    has_had_turn = state.before_remarks and not inspected.has_lost_work
+    if has_had_turn or not _can_go_on(state) or not inspected.remarks:
         return state, state.verdict
     if state.job.start.is_review and state.last_turn.turn.cutoff:
         return state, state.verdict

@@ -5,7 +5,7 @@ from typing import Literal
 
 from postroom.programs import Trouble, TroubleKind
 from postroom.programs.turn import Turn
-from postroom.runners.job import Directive, Ending, Job
+from postroom.runners.job import Directive, Ending, Job, StepReport
 from postroom.runners.workspaces.workspace import Saved
 
 
@@ -35,6 +35,7 @@ class Verdict:
     note: str
     retry: bool = True
     pause: Obstacle | None = None
+    step: StepReport | None = None
 
 
 @dataclass(frozen=True)
@@ -146,6 +147,8 @@ class Inspected:
     """The work is inspected. Its author should read the `remarks` before it is published."""
 
     remarks: tuple[str, ...] = ()
+    has_lost_work: bool = False
+    """Whether a remark is about an earlier step's work. The author hears of each such loss, but only once."""
 
 
 Step = Prepare | AgentTurn | PersonTurn | Verify | Observe | Inspect

@@ -10,6 +10,7 @@ from postroom.review.task import describe_diff
 from postroom.runners.job import Directive, Job
 from postroom.runners.supervision import briefing
 from postroom.runners.supervision.conversation import AgentConversation
+from postroom.runners.supervision.earlier_steps import EarlierSteps
 from postroom.runners.supervision.heartbeat import Heartbeat
 from postroom.runners.supervision.in_place import describe_unsaved
 from postroom.runners.supervision.inspection import Inspector
@@ -112,10 +113,13 @@ class Steps:
         self._run: PreparedRun
         self._resources = ExitStack()
         self._work_review = WorkReview(job, self.workspace, journal, self._conversation)
+        self._earlier_steps = EarlierSteps(job, self.workspace.source, journal)
         self._pull_review: PullRequestReview | None = None
         self._interim: InterimReports
         self._screenshots: list[str] | None = None
         """The paths that the agent has last named."""
+        self._reason = ""
+        """The text of the result that the agent has last proposed."""
         self.has_unsaved_work = False
 
     def work(self) -> Verdict:
@@ -135,6 +139,7 @@ class Steps:
                     )
             if step.outcome == "done":
                 self._work_review.conclude(self._run)
+                step = replace(step, step=self._earlier_steps.conclude(self._run, self._reason or step.note))
                 self._take_screenshots()
         return step
 
@@ -262,6 +267,7 @@ class Steps:
         )
 
     def _record_proposal(self, directive: Directive) -> None:
+        self._reason = directive.note
         if directive.outcome == "done" and not self._observations.summary:
             self._observations.summary = directive.note
         if directive.screenshots is not None:
@@ -395,13 +401,14 @@ class Steps:
         checks = self._run.checks
         commit = str(self._observations.commit)
         findings = checks.caused_by_agent(commit, checks.gather_evidence(commit))
+        lost_work = self._earlier_steps.inspect(self._run)
         self._restore_saved_commit()
         inspector = Inspector(self.job, self._journal, self.workspace.source)
         remarks = inspector.inspect(findings, description, seen=self._interim.seen_findings)
         if review_remarks := self._work_review.inspect(self._run, description):
             remarks += review_remarks
             self._heartbeat.synchronize()  # the findings must survive a kill during the next turn
-        return Inspected(tuple(remarks))
+        return Inspected((*lost_work, *remarks), has_lost_work=bool(lost_work))
 
     def _take_screenshots(self) -> None:
         """Take screenshots of the last commit. Paths that earlier work named are used again, unless it is published."""

@@ -17,7 +17,7 @@ def find_commits(
         branch = work["branch"]
         commit = work["commit"]
         folder = work["repository"]
-        if folder != str(git.folder) and not git.resolve(work["base_commit"]):
+        if folder != str(git.folder) and work["base_commit"] and not git.resolve(work["base_commit"]):
             warnings.append(f"The predecessor's branch {branch} is not merged: {folder} has another history.")
             continue
         upstream = remotes.find_upstream(git, base) if work["is_merged"] and online else None
@@ -29,19 +29,23 @@ def find_commits(
                     raise GitError(f"The merge of the predecessor's branch {branch} cannot be fetched. {failures[0]}")
             commits[name] = git.resolve(f"refs/remotes/{name}")
         elif _obtain(git, work, online=online):
-            commits[branch] = commit
+            name = branch if work["base_commit"] else commit[:12]  # several steps in a terminal may share a branch
+            commits[name] = commit
         else:
+            remedy = f"Push its branch {branch}" if branch else "Push it to a branch"
             raise GitError(
                 f"The predecessor's commit {commit[:12]} is not in {git.folder}. "
-                f"Push its branch {branch} from {folder}, or fetch it here, and retry."
+                f"{remedy} from {folder}, or fetch it here, and retry."
             )
     return commits
 
 
 def _obtain(git: Repository, work: Inherited, *, online: bool) -> bool:
     """Fetch a predecessor's commit if it is missing, and return whether it is here now."""
-    if not git.resolve(work["commit"]) and Path(work["repository"]).is_dir():  # another clone on this machine
+    if (
+        not git.resolve(work["commit"]) and work["repository"] and Path(work["repository"]).is_dir()
+    ):  # another clone on this machine
         remotes.fetch(git, work["repository"], work["commit"])
-    if not git.resolve(work["commit"]) and online:
+    if not git.resolve(work["commit"]) and online and work["branch"]:
         remotes.fetch_branch(git, work["branch"])
     return bool(git.resolve(work["commit"]))

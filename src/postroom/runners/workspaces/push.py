@@ -6,9 +6,11 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Literal
 
+from postroom.core.text import some_of
+from postroom.core.work import Work
 from postroom.forges.errors import ForgeError, Rejected, Temporary
 from postroom.forges.forge import Forge
-from postroom.git import lfs
+from postroom.git import lfs, objects
 from postroom.git.authorship import Authorship, Committer
 from postroom.git.heads import Heads, Rewritten
 from postroom.git.repository import GitError, Repository
@@ -68,6 +70,8 @@ class PushRequest:
     """Whether the branch has an open pull request."""
     published: Sequence[str] = ()
     """The branch's former heads on the forge."""
+    earlier_work: Sequence[Work] = ()
+    """That of the steps before the run."""
     counterpart: str = ""
     """A person's branch that gets the commits instead of the run's own. It is never created."""
     may_send: bool = True
@@ -131,6 +135,7 @@ class _Push:
         base = self._choose_base(tips, tip if request.is_update else "")
         if not request.is_update and not git("diff-tree", "--merge-base", "--name-only", tips[base], run.commit):
             return Pushed(state="empty", commit=run.commit, head=tip, base=base)
+        self._refuse_users_commits(run.commit)
         kept = list(tips.values())
         published = [*request.published, *self._heads.known()]
         # A commit that a person has removed keeps its id, or it could not be recognized below.
@@ -258,6 +263,29 @@ class _Push:
             f"the run started from {start[:10]}, which is not in {bases[0]} on the forge",
             hint=f'Push that commit and retry. To keep local commits out of runs, set base = "{remote}/{bases[0]}".',
         )
+
+    def _refuse_users_commits(self, head: str) -> None:
+        """An agent in a terminal may have built on commits that the user has never pushed, and no step has made."""
+        works = self._request.earlier_work
+        from_terminals = [str(work.commit) for work in works if not work.run_id]
+        if not from_terminals:
+            return
+        public = []
+        for url in dict.fromkeys([self._url, self._base_url]):
+            public += [line.split()[0] for line in self._remote("ls-remote", "--heads", url).splitlines()]
+        suspects = {commit for tip in from_terminals for commit in self._list_commits(tip, public)}
+        for work in works:
+            if work.base and self._git.resolve(work.base):
+                suspects.difference_update(self._list_commits(str(work.commit), [work.base]))
+        if commits := [commit for commit in self._list_commits(head, public) if commit in suspects]:
+            raise Rejected(
+                "earlier steps were built on commits that are not on the forge, and that no checked step has made: "
+                + some_of([commit[:10] for commit in commits]),
+                hint=f"Read them in {self._git.folder}. If they may be public, push them to any branch, and retry.",
+            )
+
+    def _list_commits(self, tip: str, known: Sequence[str]) -> list[str]:
+        return self._git("rev-list", "--ignore-missing", "--stdin", stdin=objects.revisions(tip, known)).split()
 
     def _fetch(self, url: str, branches: Sequence[str]) -> dict[str, str]:
         """Return the commits of those branches that exist on the forge, downloading them if needed."""

@@ -29,6 +29,8 @@ PAGES = (
 )  # fmt: skip
 """Each path that an agent has named for screenshots is in one finding of these kinds."""
 REVIEWS = tuple(kind for kind in get_args(Kind) if kind.startswith("review_"))
+ABOUT_PLAN = ("lost_work", "unplanned_changes")
+"""These compare a step with the others of its plan, so no later check repeats or clears them."""
 FAILING_REVIEW_TESTS = ("review_reproduced", "review_example")
 MAX_PATHS = 50
 MAX_NAME = 200
