@@ -139,3 +139,42 @@ def test_a_follow_up_replaces_the_work_of_its_step(team, steps):
     assert finished(team, follow_up) is None
     wait_until(lambda: team.show(tax)["work"]["commit"] != first["commit"])
     assert team.show(tax)["work"]["base"] == first["base"]
+
+
+def test_a_runner_goes_on_from_a_step_that_was_committed_on_its_base(team, steps):
+    ann = team.start("ann")
+    plan, tax, fee = steps(tax=([], None), fee=(["tax"], "rm -f src/tax.py test_tax.py"))
+    do_step(ann, tax, feature("tax"))
+    assert finished(team, fee)["verdict"] == "incomplete"
+    assert result_of(team, plan)["status"] == "not_tested"
+
+
+def test_the_last_step_names_what_no_step_has_made(team, steps):
+    ann = team.start("ann", "--worktree")
+    plan, tax, fee = steps(tax=([], None), fee=(["tax"], feature("fee")))
+    ann.do(f"echo mine > notes; {COMMIT}")
+    do_step(ann, tax, feature("tax"))
+    finished(team, fee)
+    assert result_of(team, plan)["warnings"] == ["fee: No step of the plan has made some changes since main: notes"]
+
+
+def test_a_lead_is_told_how_to_get_work_that_comes_after_a_strangers(team, data):
+    ann = team.start("ann", "--worktree", check=None)
+    lead = team.start("lead")
+    listed = [
+        {"ref": "tax", "title": "tax", "trusted": False},
+        {"ref": "fee", "title": "fee", "after": ["tax"]},
+        {"ref": "merge", "title": "merge", "after": ["fee"]},
+    ]
+    (data / "plan.json").write_text(json.dumps(listed))
+    plan = team.ask("todo", "import", str(data / "plan.json"), "--queue", "inbox")
+    tax, fee, merge = (step["id"] for step in plan["steps"])
+    do_step(ann, tax, feature("tax"))
+    commit = do_step(ann, fee, feature("fee"))["commit"]
+
+    claimed = lead.claim(merge)
+    assert claimed["merge_command"] is None
+    assert f"postroom todo approve {tax}" in claimed["warnings"][0]
+    assert f"postroom todo approve {tax}" in lead.verify()
+    team.run("todo", "approve", tax)
+    assert commit[:12] in lead.is_sent_back(merge)

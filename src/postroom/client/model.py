@@ -121,6 +121,12 @@ class Work(Record):
     """The report is about all changes since the plan's start."""
     lasting_warnings: list[str]
     """Those of the warnings that the check of a later step cannot clear."""
+    run_id: str | None
+    """The run that has made it, if a runner has."""
+    has_foreign_code: bool
+    """Whether `commit` has code from a fork."""
+    unapproved: list[str]
+    """The ids of the todos that a person has to approve before a check in a terminal gets `commit`."""
 
 
 class Predecessor(Record):
