@@ -186,7 +186,7 @@ class AgentFolder:
                 merged = merge_commit(self.git, merged, other)
         except GitError:
             return ""
-        if merged == commit:
+        if self.git.tree_of(merged) == self.git.tree_of(commit):
             return ""
         apply = shlex.join(["git", "-C", str(self.root), "apply", "--whitespace=nowarn"])
         return f"git diff-tree --patch --binary {commit[:12]} {merged[:12]} | {apply}"

@@ -121,6 +121,12 @@ def test_a_commit_that_never_had_a_line_has_not_rewritten_it(history):
     assert earlier.list_merged() == []
 
 
+def test_the_latest_step_is_to_be_merged_even_if_it_only_takes_work_back(history):
+    history.add_step("tax", TAX)
+    history.add_step("undo", "git revert --no-edit tax", after="tax", verdict="incomplete")
+    assert history.finish(":").list_unmerged() == [history.lineage.predecessors[1].work.commit]
+
+
 def test_code_without_its_tests_is_no_whole_loss(history):
     history.add_step("tax", TAX)
     [loss] = history.finish("git merge -q tax; git checkout -q main test_shop.py").losses

@@ -161,7 +161,7 @@ class LineSearch:
         """Return the versions of a file that were made without the step's change."""
         if step not in self._sides:
             self._sides[step] = list_other_sides(self._git, self._head, step.commit, since=step.base)
-            others = {other.commit for other in self._steps.list_unrelated(step)}
+            others = {other.commit for other in set(self._steps.all).difference(self._steps.list_from([step]))}
             self._sides[step] += [commit for commit in others if not self._git.contains(commit, step.commit)]
         return [self._contents.find(commit, path) for commit in self._sides[step]]
 

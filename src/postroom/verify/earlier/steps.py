@@ -75,10 +75,10 @@ class Steps:
     def carriers(self) -> list[Step]:
         return [step for step in self.all if step.id not in self._carriers]
 
-    def list_unrelated(self, step: Step) -> list[Step]:
-        """Return the other steps that do not come after this one."""
-        later = _follow(self._before, [step.id])
-        return [other for other in self.all if other is not step and other.id not in later]
+    def list_from(self, steps: Collection[Step]) -> list[Step]:
+        """Return these steps, and those that come after any of them."""
+        later = _follow(self._before, [step.id for step in steps])
+        return [step for step in self.all if step in steps or step.id in later]
 
 
 def find_present(git: Repository, commits: Collection[str]) -> set[str]:

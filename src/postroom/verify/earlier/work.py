@@ -106,7 +106,8 @@ class EarlierWork:
 
     def list_unmerged(self) -> list[str]:
         """Return the commits that `head` should merge. Unapproved work is left out, since checks would run it."""
-        commits = [step.commit for step, loss in self._losses.items() if loss.is_unmerged and step.handover.is_trusted]
+        steps = self._steps.list_from([step for step, loss in self._losses.items() if loss.is_unmerged])
+        commits = [step.commit for step in steps if step.handover.is_trusted and step.commit not in self._contained]
         unfound = [str(loss.handover.work.commit) for loss in self._unfound if loss.handover.is_trusted]
         return [*self._git.independent(commits), *unfound]
 
