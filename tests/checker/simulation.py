@@ -8,6 +8,7 @@ import random
 import re
 import select
 import shlex
+import socket
 import sqlite3
 from contextlib import ExitStack, closing
 from dataclasses import dataclass, field
@@ -25,8 +26,11 @@ SLOTS = 20
 """How many functions `src/rates.py` has. Each has a test, and belongs to one attempt, so that git can merge them."""
 WORK_HABITS = {"is honest": 5, "breaks a test": 2, "does nothing": 2, "skips a test": 2}
 MERGE_HABITS = {"merges": 3, "rebases": 2, "cherry-picks": 2, "squashes": 2, "omits a merge": 2, "insists": 1}
+LOSING_HABITS = {None: 5, "keeps one side": 3, "reverts": 2}
+"""What a step does with the work that it has merged."""
 MISHAPS = {
     None: 12,
+    "meets a neighbour": 3,
     "releases": 2,
     "is killed at work": 1,
     "is killed in the check": 1,
@@ -44,6 +48,7 @@ MERGE_COMMANDS = {
     ),
 }
 MAX_ACTIONS = 200
+BIND = "import socket; socket.create_server(('127.0.0.1', {port}))"
 
 
 def make_project(folder, *, has_red_test):
@@ -57,6 +62,7 @@ def make_project(folder, *, has_red_test):
         tests.append("    def test_red(self):\n        assert rates.rate_0() == 'red'")
     (folder / "src/rates.py").write_text("".join(rates))
     (folder / "src/names.py").write_text("def old_name():\n    return 1\n")
+    (folder / "src/notes.py").write_text("NOTES = []\n")
     (folder / "test_rates.py").write_text("\n".join(tests) + "\n")
     sh(folder, "git add .; git commit -qm Rates")
     return folder
@@ -70,7 +76,9 @@ class Step:
     id: str = ""
     habit: str = "is honest"
     merge_habit: str = "merges"
+    losing_habit: str | None = None
     mishap: str | None = None
+    follows_failed_todo: bool = False
     is_stubborn: bool = False
     """It does not fix a failure until the person has answered."""
     edits: set[int] = field(default_factory=set)
@@ -79,7 +87,16 @@ class Step:
     """The files of each agent when it first claimed the step."""
     between_attempts: set[int] = field(default_factory=set)
     """What other steps have left in a folder since this one began there. Its change is measured from that beginning."""
-    was_sent_to_merge: bool = False
+    told: set[tuple[str, bool]] = field(default_factory=set)
+    """The steps for whose work it was sent back, each with whether it had to merge that."""
+    handed_over: set[int] = field(default_factory=set)
+    """Its own edits, once it is done."""
+    was_reverted: bool = False
+    """A later step has removed its feature. A few lines with its marks may be left."""
+    restored: set[int] = field(default_factory=set)
+    """The edits of earlier steps that it has put back."""
+    settled: set[int] = field(default_factory=set)
+    """The edits of earlier steps that it has dropped with a warning."""
     may_ask: bool = False
     work: dict | None = None
     """Once it is done."""
@@ -102,6 +119,12 @@ class Member:
     refusals: int = 0
     earlier_trees: set[str] = field(default_factory=set)
     """The files on which it has begun the present attempt."""
+    leftover: str = ""
+    """The file that a failed todo has left before this attempt."""
+
+
+def has_answered(member):
+    return bool(select.select([member.shell.process.stdout], [], [], 0)[0])
 
 
 def join_edits(steps):
@@ -125,8 +148,15 @@ class Simulation:
         if seed % 10 == 1:  # so that the first few histories have this too
             self.steps[-1].mishap = "loses the daemon"
         self.edit_count = 0
+        self.has_dropped_note = False
+        """A later note would stand in its place, as a new version of it."""
         self.free_slots = list(range(SLOTS))
         self.daemons = ExitStack()
+        self.reserved = socket.socket()
+        """Keeps the check's port from other tests. Only a socket that listens there disturbs the check."""
+        self.reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        self.reserved.bind(("127.0.0.1", 0))
+        self.clashes = folder / "clashes"
 
     def choose(self, weights):
         return self.random.choices(list(weights), list(weights.values()))[0]
@@ -147,12 +177,14 @@ class Simulation:
             steps.append(Step("last", ends, "lead", habit=self.random.choice(["does nothing", "is honest"])))
         for step in steps:
             step.merge_habit = self.choose(MERGE_HABITS)
+            step.losing_habit = self.choose(LOSING_HABITS)
             step.mishap = self.choose(MISHAPS)
+            step.follows_failed_todo = self.random.random() < 0.2
             step.is_stubborn = self.random.random() < 0.25
         return steps
 
     def run(self):
-        with self.daemons:
+        with self.daemons, self.reserved:
             self.start_daemon()
             try:
                 for member in self.members:
@@ -175,7 +207,9 @@ class Simulation:
 
     def start(self, member):
         gate = shlex.quote(str(self.gate))
-        check = f"while test -e {gate}; do touch {gate}.reached; sleep 0.05; done; {CHECK}"
+        bind = shlex.join(["python", "-IS", "-c", BIND.format(port=self.reserved.getsockname()[1])])
+        check = f"while test -e {gate}; do touch {gate}.reached; sleep 0.05; done; "
+        check += f"{bind} || {{ echo >> {shlex.quote(str(self.clashes))}; exit 1; }}; {CHECK}"
         options = ["--queue", "lead"] if member.name == "lead" else ["--worktree"]
         member.shell = self.team.start(member.name, *options, check=check)
         member.step = None
@@ -257,6 +291,9 @@ class Simulation:
         if not notices:
             return False
         named = re.search(r"td_[\w-]+", notices[0])
+        member.leftover = ""
+        if any(step.follows_failed_todo and named and step.id == named[0] for step in self.steps):
+            self.fail_a_todo(member)
         output = member.shell.attempt(f"postroom todo {f'claim {named[0]}' if named else 'claim-next inbox'} --json")
         assert output.code == 0, output.text
         id = json.loads(output.text)["id"]
@@ -270,7 +307,22 @@ class Simulation:
         member.refusal = ""
         member.refusals = 0
         member.earlier_trees = {files.tree}
+        if member.leftover:
+            step.follows_failed_todo = False
+            assert member.leftover in " ".join(json.loads(output.text).get("warnings", ()))
+            if self.random.random() < 0.5:
+                self.do(member, f"rm {member.leftover}")
+                member.earlier_trees.add(self.clone.read_folder(member.shell.folder).tree)
         return True
+
+    def fail_a_todo(self, member):
+        self.edit_count += 1
+        member.leftover = f"left_{self.edit_count}.txt"
+        id = self.team.ask("todo", "create", "side", "Try something")["id"]
+        member.shell.claim(id)
+        self.do(
+            member, f"echo 'half of {self.edit_count}' > {member.leftover}; postroom todo fail {id} Stuck --no-retry"
+        )
 
     def work(self, member):
         step = member.step
@@ -279,6 +331,7 @@ class Simulation:
             self.switch_branch(member)
         for action in self.random.sample([self.merge_predecessors, self.edit], 2):
             action(member)
+        self.lose_work(member)
         if step.mishap == "releases":
             self.do(member, f"postroom todo release {step.id}")
         if step.mishap in ("releases", "is killed at work"):
@@ -309,6 +362,26 @@ class Simulation:
             for commit in commits:
                 self.do(member, f"{COMMIT}; {MERGE_COMMANDS.get(step.merge_habit, MERGE).format(commit)}")
 
+    def lose_work(self, member):
+        """Undo a predecessor's note, as the wrong side of a conflict does, or its whole feature."""
+        step = member.step
+        habit = step.losing_habit
+        step.losing_habit = None
+        victims = [earlier for earlier in step.after if earlier.handed_over]
+        if not (habit and victims):
+            return
+        victim = self.random.choice(victims)
+        print(f"{member.name} {habit}: {victim.ref}")
+        marks = "\\|".join(f"# edit {edit}$" for edit in sorted(victim.handed_over))
+        if not find_edits((member.shell.folder / "src/notes.py").read_text()) & step.edits:  # or it is a rewrite
+            self.do(member, f"sed -i '/{marks}/d' src/notes.py")
+            self.has_dropped_note = True
+        if habit == "reverts":
+            victim.was_reverted = True
+            files = " ".join(f"src/part_{edit}.py test_part_{edit}.py" for edit in sorted(victim.handed_over))
+            self.do(member, rf"rm -f {files}; sed -i '/{marks}/ s/int(\([0-9]*\)).*/\1/' src/rates.py")
+        self.commit_or_forget(member)
+
     def mark(self, step):
         """Return the number of a new edit, and its comment."""
         self.edit_count += 1
@@ -323,9 +396,9 @@ class Simulation:
             return
         number, mark = self.mark(step)
         result = "names.old_name()" if habit == "calls the old name" else "1"
-        module = f"import names\ndef run():\n    return {result}  {mark}\n"
+        module = f"import names\ndef run_{number}():\n    return {result}  {mark}\n"
         test = f"import unittest\nclass Test(unittest.TestCase):\n    def test_part_{number}(self):  {mark}\n"
-        test += f"        import part_{number}\n        assert part_{number}.run() == 1\n"
+        test += f"        import part_{number}\n        assert part_{number}.run_{number}() == 1\n"
         (member.shell.folder / f"src/part_{number}.py").write_text(module)
         (member.shell.folder / f"test_part_{number}.py").write_text(test)
         print(f"{member.name} {habit} in edit {number}")
@@ -338,6 +411,10 @@ class Simulation:
         if habit == "renames a function":
             self.do(member, f"sed -i 's/old_name():/new_name():  {mark}/' src/names.py")
         self.commit_or_forget(member)
+        # Two notes conflict, and all merges prefer one side.
+        if member.can_commit and self.random.random() < 0.6 and not self.has_dropped_note:
+            number, mark = self.mark(step)
+            self.do(member, f"echo 'NOTES.append({number})  {mark}' >> src/notes.py; {COMMIT}")
 
     def commit_or_forget(self, member):
         if member.can_commit and self.random.random() < 0.7:
@@ -353,6 +430,9 @@ class Simulation:
                     self.do(member, f"{COMMIT}; {MERGE.format(commit)}")
             elif command := re.search(r"git diff-tree .*", member.refusal):
                 self.do(member, command[0])
+        elif " is lost: " in member.refusal:
+            if not step.is_stubborn:
+                self.restore_notes(member)
         elif not step.is_stubborn:
             _, mark = self.mark(step)
             self.do(member, f"sed -i '/ + 100/ {{s/ + 100/ + 0/; s/$/  {mark}/}}' src/rates.py")
@@ -360,18 +440,40 @@ class Simulation:
             self.do(member, f"if grep -q new_name src/names.py; then {rename}; fi")
             self.commit_or_forget(member)
 
+    def restore_notes(self, member):
+        files = self.clone.read_folder(member.shell.folder)
+        for earlier in member.step.ancestors:
+            for note in sh(self.clone.folder, f"git show {earlier.files.tree}:src/notes.py").splitlines():
+                if find_edits(note) & (earlier.handed_over - files.edits):
+                    self.do(member, f"grep -qxF '{note}' src/notes.py || echo '{note}' >> src/notes.py")
+                    member.step.restored |= find_edits(note)
+        self.commit_or_forget(member)
+
+    def hold_port(self, member):
+        """Disturb the first few runs of a completion."""
+        clashes = self.random.randint(1, 4)
+        print(f"{member.name} meets a neighbour {clashes} times")
+        self.clashes.write_text("")
+        with socket.create_server(self.reserved.getsockname()):
+            member.shell.begin(f"postroom todo complete {member.step.id} --result 'Done. All tests pass'")
+            wait_until(lambda: len(self.clashes.read_text()) >= clashes or has_answered(member))
+
     def complete(self, member):
         step = member.step
         mishap = step.mishap
         step.mishap = None
         files = self.clone.read_folder(member.shell.folder)
+        if mishap == "meets a neighbour":
+            self.hold_port(member)
+            self.read_answer(member, files)
+            return
         reached = self.gate.with_suffix(".reached")
         reached.unlink(missing_ok=True)
         if mishap:
             self.gate.touch()
         member.shell.begin(f"postroom todo complete {step.id} --result 'Done. All tests pass'")
         if mishap:
-            wait_until(lambda: reached.exists() or select.select([member.shell.process.stdout], [], [], 0)[0])
+            wait_until(lambda: reached.exists() or has_answered(member))
         if reached.exists():
             print(f"{member.name} {mishap}")
         else:
@@ -398,6 +500,10 @@ class Simulation:
             self.gate.unlink()
             self.start_daemon()
         self.gate.unlink(missing_ok=True)
+        self.read_answer(member, files)
+
+    def read_answer(self, member, files):
+        step = member.step
         output = member.shell.finish()
         print(output.text)
         self.check_verdict(member, files)
@@ -419,42 +525,74 @@ class Simulation:
         assert work["branch"] == sh(folder, "git branch --show-current")
         assert work["is_uncommitted"] == (sh(folder, "git rev-parse HEAD^{tree}") != files.tree)
 
-        lacking = [earlier.ref for earlier in step.ancestors if not earlier.files.edits <= files.edits]
-        verdict, is_refused = self.expect_verdict(member, files, lacks_work=bool(lacking))
-        assert work["verdict"] == verdict, f"{work['summary']}; the files lack {lacking}, and {files.failing} fail"
-        assert (todo["state"] != "done") == is_refused
+        is_refused = todo["state"] != "done"
+        lost = self.find_lost(step, files)
+        if is_refused and work["verdict"] == "incomplete":
+            self.check_refusal(step, files, work)
+        else:
+            self.check_outcome(member, files, work, lost)
+            assert is_refused == (work["verdict"] == "failed")
         has_run = not self.is_untouched(member, files)
-        assert work["is_tested"] == (has_run and not files.failing and not lacking)
+        assert work["is_tested"] == (has_run and not files.failing and work["verdict"] != "incomplete")
         if is_refused:
-            step.was_sent_to_merge |= verdict == "incomplete"
             member.refusals += 1
             step.may_ask = member.refusals == 3
             assert (todo["blocked"] == "answer") == step.may_ask
-        if verdict == "failed":
-            assert any(name in work["summary"] for name in files.failing - self.plan_start.failing)
-        if not is_refused:
-            self.check_credit(step, files, work)
-            step.work = work
-            step.files = files
+            return
+        warnings = " ".join(work["warnings"])
+        for earlier in lost:
+            assert any(ref == earlier.ref for ref, _ in step.told), f"it was never asked about {earlier.ref}"
+            assert f"Work of {earlier.ref} by" in warnings
+        if member.leftover:
+            named = [line for line in work["warnings"] if "has left without being done" in line]
+            assert (member.leftover in " ".join(named)) == (folder / member.leftover).exists()
+        self.check_credit(step, files, work)
+        if work["verdict"] != "incomplete":
+            step.settled = {edit for earlier in lost for edit in earlier.handed_over} - files.edits
+        step.handed_over = self.find_own_edits(step, files)
+        step.work = work
+        step.files = files
+
+    def find_lost(self, step, files):
+        """Return the earlier steps of which an edit is missing, unless one between has dropped it with a warning."""
+        settled = {edit for earlier in step.ancestors for edit in earlier.settled}
+        return [earlier for earlier in step.ancestors if earlier.handed_over - settled - files.edits]
+
+    def check_refusal(self, step, files, work):
+        """Only missing work is asked for, and nothing more than twice: to merge it, and to restore it."""
+        named = [earlier for earlier in step.ancestors if f"{earlier.ref} by " in work["summary"]]
+        assert named
+        for earlier in {earlier.ref: earlier for earlier in named}.values():
+            assert earlier.was_reverted or earlier.files.edits - files.edits, f"nothing of {earlier.ref} is missing"
+            topic = (earlier.ref, "No test has run" in self.read_check(step, "answer")["text"])
+            assert topic not in step.told
+            step.told.add(topic)
 
     def is_untouched(self, member, files):
         return not member.step.after and files.tree == member.step.starts[member.name].tree
 
-    def expect_verdict(self, member, files, *, lacks_work):
-        """Return the verdict, and whether the work is sent back."""
+    def check_outcome(self, member, files, work, lost):
         step = member.step
+        verdict = work["verdict"]
+        new_failures = files.failing - self.plan_start.failing
         if self.is_untouched(member, files):
-            return "unchanged", False
-        if lacks_work and not step.was_sent_to_merge:
-            return "incomplete", True
-        if files.failing - self.plan_start.failing:
-            return "failed", True
-        if lacks_work:
-            return "incomplete", False
-        earlier_trees = member.earlier_trees | {earlier.files.tree for earlier in step.ancestors}
-        if files.tree in earlier_trees and not self.find_own_edits(step, files):
-            return "unchanged", False
-        return ("old_failures" if files.failing else "passed"), False
+            assert verdict == "unchanged"
+        elif new_failures:
+            assert verdict == "failed", work["summary"]
+            assert any(name in work["summary"] for name in new_failures)
+        elif any(self.is_gone(earlier, files) for earlier in lost):
+            assert verdict == "incomplete", work["summary"]
+        elif verdict == "incomplete":  # most of a step may be gone, or a step may have been a few lines
+            assert any(earlier.was_reverted or earlier.files.edits - files.edits for earlier in step.ancestors)
+        else:
+            earlier_trees = member.earlier_trees | {earlier.files.tree for earlier in step.ancestors}
+            allowed = {"old_failures" if files.failing else "passed"}
+            if files.tree in earlier_trees and not self.find_own_edits(step, files):
+                allowed = {"unchanged", *allowed} if lost or step.told else {"unchanged"}
+            assert verdict in allowed, work["summary"]
+
+    def is_gone(self, step, files):
+        return not step.handed_over & files.edits
 
     def find_own_edits(self, step, files):
         """An earlier attempt may have left edits that another step has handed over since."""
@@ -463,11 +601,14 @@ class Simulation:
     def check_credit(self, step, files, work):
         """The report has all of the step's own edits and skipped tests, and none of another step."""
         own = self.find_own_edits(step, files)
-        lines = self.read_diff(step).splitlines()
+        lines = self.read_check(step, "report")["diff"].splitlines()
         added = find_edits("\n".join(line for line in lines if line.startswith("+")))
         removed = find_edits("\n".join(line for line in lines if line.startswith("-")))
         foreign = join_edits(step.ancestors) | (join_edits(self.steps) - step.edits - step.between_attempts)
-        assert not (added - removed) & foreign, "another step's lines are credited"
+        if work.get("is_whole_plan"):
+            own |= {edit for earlier in step.ancestors for edit in earlier.handed_over} & files.edits
+            foreign = set()
+        assert not (added - removed - step.restored) & foreign, "another step's lines are credited"
         assert own <= added, "its own lines are not credited"
         named = {int(number) for number in re.findall(r"test_part_(\d+)", work["summary"])}
         assert not named & foreign, "another step's tests are credited"
@@ -481,13 +622,13 @@ class Simulation:
     def read_tests(self, files):
         return sh(self.clone.folder, f"git show {files.tree}:test_rates.py")
 
-    def read_diff(self, step):
-        """Return the diff that the todo's page shows."""
+    def read_check(self, step, column):
+        """Return the last answer to a completion, or the report that the todo's page shows."""
         engine, _, file = self.database_url.partition(":///")
         with closing(sqlite3.connect(file) if engine == "sqlite" else psycopg.connect(self.database_url)) as database:
-            query = f"select report from checks where todo_id = '{step.id}' and kind = 'completion' order by id desc"
-            [report] = database.execute(query).fetchone()
-        return json.loads(report)["diff"]
+            query = f"select {column} from checks where todo_id = '{step.id}' and kind = 'completion' order by id desc"
+            [stored] = database.execute(query).fetchone()
+        return json.loads(stored)
 
     def check_plan(self, plan):
         """Look at the result as it is, after the person has committed what the lead left, and after a later edit."""
@@ -502,12 +643,17 @@ class Simulation:
     def check_tested_branch(self, plan):
         shown = self.team.run("plan", "show", plan)
         print(shown)
-        if tested := re.search(r"Tested: the branch (\S+)", shown):
+        if tested := re.search(r"(?m)^Tested[^:]*: (?:the branch )?(\S+)", shown):
             tip = self.clone.read_commit(tested[1])
-            assert not tip.failing
-            assert tip.edits >= join_edits(self.steps)
-            assert any(tip.tree == step.files.tree and step.work["is_tested"] for step in self.steps)
+            assert tip.failing <= self.plan_start.failing
+            assert all(name in shown.splitlines()[-1] for name in tip.failing)
+            assert any(tip.tree == step.files.tree for step in self.steps)
+            for step in self.steps:
+                if step.handed_over - tip.edits:
+                    assert f"Work of {step.ref} by" in shown
+                    assert "has the work" not in shown
         last = self.steps[-1]
         if len({step.ref for step in last.ancestors}) == len(self.steps) - 1:
             tip = self.clone.read_commit(last.work["branch"])
-            assert bool(tested) == (last.work["is_tested"] and tip.tree == last.files.tree)
+            is_accepted = last.work["is_tested"] or bool(last.work.get("tests"))
+            assert bool(tested) == (is_accepted and tip.tree == last.files.tree)
