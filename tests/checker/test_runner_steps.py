@@ -178,3 +178,14 @@ def test_a_lead_is_told_how_to_get_work_that_comes_after_a_strangers(team, data)
     assert f"postroom todo approve {tax}" in lead.verify()
     team.run("todo", "approve", tax)
     assert commit[:12] in lead.is_sent_back(merge)
+
+
+def test_a_runner_says_what_to_do_if_a_terminals_commit_is_gone(team, steps, tmp_path):
+    sh(tmp_path, "git clone -q --no-local 'my shop' second")
+    ann = team.start("ann", check=None, folder=tmp_path / "second")
+    _, tax, _, fee = steps(tax=([], None), wait=(["tax"], None), fee=(["wait"], "true"))
+    do_step(ann, tax, f"git config user.name ann; git config user.email ann@shop; {feature('tax')}")
+    sh(tmp_path, "rm -rf second")
+    team.run("todo", "claim-next", "inbox")
+    team.run("todo", "complete", "@last")
+    assert "Push its branch main from" in team.await_todo(fee, lambda todo: todo["state"] == "failed")["note"]
