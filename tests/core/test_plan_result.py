@@ -74,3 +74,16 @@ def test_several_repositories_are_named():
     results = describe(work(repository="blog"), work())
     assert [result.text.partition(":")[0] for result in results] == ["Tested in blog", "Tested in shop"]
     assert all("has the work of 1 step" in result.text for result in results)
+
+
+@pytest.mark.parametrize(
+    ("after", "text"),
+    [
+        (["first"], "has the work of 1 step. 180 tests pass, 38 of them new. The work of pay was merged before"),
+        ([], "Not tested as a whole: the pull requests of pay, last were merged one by one."),
+    ],
+)
+def test_merged_pull_requests_are_neither_unmerged_nor_observed(after, text):
+    steps = {"first": Step("pay", [], work(commit=OTHER), True), "last": Step("last", after, work(), True)}
+    [result] = describe_results(steps, lambda _: TIP)
+    assert text in result.text

@@ -15,6 +15,8 @@ class Step(NamedTuple):
     name: str
     after: Sequence[str]
     work: Work | None
+    is_merged: bool = False
+    """Its pull request is merged. People may have changed it, so later steps do not look for its lines."""
 
 
 class Tip(NamedTuple):
@@ -81,6 +83,10 @@ def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindT
         is_superseded = work.is_whole_plan and other is not work
         lines = other.lasting_warnings if is_superseded else other.warnings
         warnings += [f"{steps[id].name}: {line}" for line in lines]
+    if len({other.commit for other in last.values()}) > 1 and all(steps[id].is_merged for id in last):
+        names = some_of([steps[id].name for id in last])
+        text = f"Not tested as a whole{place}: the pull requests of {names} were merged one by one."
+        return PlanResult(status="not_tested", text=text, warnings=warnings)
     if len({other.commit for other in last.values()}) > 1:
         names = some_of([f"{steps[id].name} ({other.revision})" for id, other in last.items()])
         text = f"Unmerged{place}: {names}. No step has tested them together."
@@ -106,7 +112,13 @@ def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindT
         command = f"git diff {commit[:12]} {tip.commit[:12]}"
         text = f"the tip of {work.branch} does not have the files that have passed"
         return replace(result, text=f"Not tested{place}: {text}. Those are the commit {commit[:12]}: {command}")
-    return _describe_tested(result, tip, list(works.values()), place=place, has_all_steps=len(works) == len(steps))
+    merged = [id for id in works if steps[id].is_merged and id not in last]
+    observed = [other for id, other in works.items() if id not in merged]
+    result = _describe_tested(result, tip, observed, place=place, has_all_steps=len(observed) == len(steps))
+    if merged:
+        names = some_of([steps[id].name for id in merged])
+        return replace(result, text=f"{result.text} The work of {names} was merged before, by pull request.")
+    return result
 
 
 def _describe_tested(

@@ -76,6 +76,7 @@ class PlanStep:
     waits_for: dict[str, str] = field(default_factory=dict)
     """The standing of each predecessor that still blocks it."""
     work: Work | None = None
+    is_merged: Annotated[bool, Field(exclude=True)] = False
 
 
 @dataclass(kw_only=True)

@@ -101,7 +101,8 @@ limit :limit;
 
 -- name: steps
 select id, queue, title, trusted, blocked, owner, (select assignee from todos where todos.id = step_states.id),
-       (select work from todos where todos.id = step_states.id), status
+       (select work from todos where todos.id = step_states.id),
+       (select merge_state from todos where todos.id = step_states.id), status
 from step_states
 where id {in ids}
 order by id;

@@ -139,7 +139,7 @@ class Plans:
 
     async def _with_results(self, plan: Plan) -> Plan:
         if plan.state == "done" and any(step.work for step in plan.steps):
-            steps = {step.id: Step(step.ref or step.id, step.after, step.work) for step in plan.steps}
+            steps = {step.id: Step(step.ref or step.id, step.after, step.work, step.is_merged) for step in plan.steps}
             plan.results = await asyncio.to_thread(describe_results, steps, self._find_tip)
         return plan
 

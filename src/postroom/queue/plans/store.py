@@ -56,7 +56,7 @@ class PlanStore:
         """Return the todos, given as id and ref, that the caller may see."""
         steps = {}
         rows = await self.db.run("plans.steps", ids=list(refs))
-        for id, queue, title, trusted, blocked, owner, assignee, work, status in rows:
+        for id, queue, title, trusted, blocked, owner, assignee, work, merge_state, status in rows:
             if caller.may_use(queue):
                 is_withheld = caller.trusted_only and not trusted
                 ref, title = (None, WITHHELD) if is_withheld else (refs[id], title)
@@ -70,6 +70,7 @@ class PlanStore:
                     owner=owner,
                     assignee=assignee,
                     work=None if is_withheld else Work.load(work),
+                    is_merged=merge_state == "merged",
                 )
         for id, after_id, standing in await self.db.run("plans.edges", ids=list(steps)):
             steps[id].after.append(after_id)
