@@ -32,6 +32,7 @@ def test_as_json_agrees_with_pydantic():
     names = [name for name in Todo.__dataclass_fields__ if name != "work"]
     distinct = Todo(**{name: 1000 * place if name.endswith("_at") else name for place, name in enumerate(names, 1)})
     distinct.work = Work(agent="anna", verdict="passed")
+    distinct.warnings = ("left over",)
     distinct.payload, distinct.result, distinct.next_retry_at = '{"a": [1]}', "0", 5
     distinct.attempts = (Attempt("td", "anna", 1, 2, "failed", "why"),)
     distinct.questions = (Question("td", "Which?", "anna", 1, None, None, None),)
