@@ -107,7 +107,7 @@ class CheckRunner:
     def _remember(self, result: Result) -> None:
         if result.outcome is Outcome.NO_VERDICT:
             if result.may_be_temporary and not result.is_expected_to_work:
-                self._record.add_wait_in_vain(result.obstacle)
+                self._record.add_wait_in_vain(_without_base(result.obstacle, result.report))
         elif result.outcome is Outcome.FAILED:
             self._record.add_verdict(is_about_code=True)
         elif result.report:
@@ -220,7 +220,7 @@ class CheckRunner:
             obstacle += f" ({port_error or find_cause(command.tail) or command.failure})"
         is_expected_to_work = bool(port_error) or _has_worked(verifier, submission)
         is_lasting = report.cause in (Cause.CHANGE, Cause.MISSING_PROGRAM) or command.was_cut_off
-        is_worth_waiting = is_expected_to_work or not self._record.has_waited_in_vain(obstacle)
+        is_worth_waiting = is_expected_to_work or not self._record.has_waited_in_vain(_without_base(obstacle, report))
         return Result(
             outcome=Outcome.NO_VERDICT,
             report=report,
@@ -229,6 +229,11 @@ class CheckRunner:
             is_expected_to_work=is_expected_to_work,
             may_be_temporary=is_worth_waiting and not is_lasting,
         )
+
+
+def _without_base(obstacle: str, report: ChangeReport | None) -> str:
+    """A plan's last step meets the same obstacle as the others, on a base with another name."""
+    return obstacle.replace(f" on {report.base.name}", "") if report else obstacle
 
 
 def _has_worked(verifier: Verifier, submission: Submission) -> bool:
