@@ -85,6 +85,21 @@ def test_a_test_may_be_moved_renamed_and_extended(history, examine, later):
     assert not losses
 
 
+def test_a_renamed_module_only_fails_the_earlier_version_of_its_test(history, examine):
+    test = (
+        r"import unittest, cards\nclass Cards(unittest.TestCase):\n    def test_it(self): assert cards.double(1) == 2\n"
+    )
+    history.add_step(
+        "cards", rf"printf 'def double(x):\n    return x * 2  # double\n' > cards.py; printf '{test}' > test_cards.py"
+    )
+    rename = "git mv cards.py gifts.py; git mv test_cards.py test_gifts.py"
+    losses, _ = examine(
+        f"git merge -q cards; {rename}; sed -i 's/double/twice/g; s/cards/gifts/; s/Cards/Gifts/' *gifts.py"
+    )
+    assert losses["cards"].describe() == "its version of test_it fails"
+    assert not losses["cards"].is_whole
+
+
 def test_a_test_that_never_passed_is_no_contract(history, examine):
     history.add_step("tax", f"{TAX}; {SKIP}")
     losses, _ = examine("git merge -q tax")

@@ -120,6 +120,7 @@ class Contracts:
         doubtful &= before.passing.keys()
         now = self._on_head.passing
         broken = {test for test in doubtful if len(now.get(test, ())) < len(before.passing[test])}
+        broken -= {test for test in broken if self._has_moved(test, commit)}
         failing = broken & self._on_head.failing.keys()
         if to_run := (doubtful & edited) - broken:
             mixed = self.run(self._with_tests_of(commit, steps), to_run, name="the change with an earlier step's tests")
@@ -184,6 +185,11 @@ class Contracts:
                 if others == bodies and not self._read(commit, Declared(path, name)):
                     copies.append(Declared(path, name))
         return copies
+
+    def _has_moved(self, test: Declared, commit: str) -> bool:
+        """Return whether a test of this name passes in a file in which `commit` has none."""
+        others = [other for other in self._on_head.passing if other.name == test.name and other != test]
+        return not self._read(self._head, test) and any(not self._read(commit, other) for other in others)
 
     def _list_test_paths(self, steps: Iterable[Step]) -> set[str]:
         paths = {path for step in steps for path in step.changes}

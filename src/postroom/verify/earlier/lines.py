@@ -133,6 +133,8 @@ class LineSearch:
 
     def _is_rewritten(self, step: Step, place: Place, gone: list[str]) -> bool:
         """Return whether new text stands in the place of these lines, and not only what has been there beside them."""
+        if self._contents.find(self._head, place.path) is None:
+            return self._is_in_new_file(step, gone)
         since = self._read_since(step).get(place.path)
         replacement: list[str] = []
         for edit in since.edits if since else ():
@@ -144,6 +146,21 @@ class LineSearch:
             return True
         words = _list_words(gone) - _list_words(known.intersection(replacement))
         return bool(words) and not _is_most(len(words - _list_words(new)), len(words))
+
+    def _is_in_new_file(self, step: Step, gone: list[str]) -> bool:
+        """Return whether a file that no other side has had takes up most words of these lines, as after a rename."""
+        words = _list_words(gone)
+        for path, file in self._read_since(step).items():
+            if file.old.is_file or _is_most(len(words - _list_words(file.added)), len(words)):
+                continue
+            is_of_other_step = any(path in other.changes and self._keeps(other, step) for other in self._steps.all)
+            if not (is_of_other_step or any(self._list_other_sides(step, path))):
+                return True
+        return False
+
+    def _keeps(self, later: Step, step: Step) -> bool:
+        """Return whether a step has deleted none of another one's files."""
+        return all(file.new.is_file for path, file in later.changes.items() if path in step.changes)
 
     def _list_known_lines(self, step: Step, place: Place) -> set[str]:
         """Return the lines of a file that cannot be a new version of a place, since they have existed without one."""
