@@ -541,7 +541,8 @@ class Simulation:
             return
         warnings = " ".join(work["warnings"])
         for earlier in lost:
-            assert any(ref == earlier.ref for ref, _ in step.told), f"it was never asked about {earlier.ref}"
+            asked = [ref for other in [step, *step.ancestors] for ref, _ in other.told]
+            assert earlier.ref in asked, f"it was never asked about {earlier.ref}"
             assert f"Work of {earlier.ref} by" in warnings
         if member.leftover:
             named = [line for line in work["warnings"] if "has left without being done" in line]
@@ -580,7 +581,7 @@ class Simulation:
         elif new_failures:
             assert verdict == "failed", work["summary"]
             assert any(name in work["summary"] for name in new_failures)
-        elif any(self.is_gone(earlier, files) for earlier in lost):
+        elif any(self.is_gone(earlier, files) for earlier in lost) and not step.edits:  # or it may be a rename
             assert verdict == "incomplete", work["summary"]
         elif verdict == "incomplete":  # most of a step may be gone, or a step may have been a few lines
             assert any(earlier.was_reverted or earlier.files.edits - files.edits for earlier in step.ancestors)

@@ -76,6 +76,20 @@ def test_an_agent_that_was_sent_to_merge_is_also_told_what_its_merge_has_lost(te
     assert lead.complete(merge)["verdict"] == "incomplete"
 
 
+def test_no_later_step_is_told_to_put_back_what_was_dropped_on_purpose(team):
+    ann = team.start("ann")
+    plan, tax, undo, docs = team.plan(tax=[], undo=["tax"], docs=["undo"])
+    do_step(ann, tax, feature("tax"))
+    ann.claim(undo)
+    ann.do("git revert --no-edit HEAD")
+    ann.is_sent_back(undo)
+    assert insist(ann, undo, "Not needed")["dropped"] == [tax]
+    assert do_step(ann, docs, f"echo Shop > README.md; {COMMIT}")["verdict"] == "incomplete"
+    result = result_of(team, plan)
+    assert "the files lack the work of tax by ann" in result["text"]
+    assert result["warnings"][0].endswith("The reason given: Not needed")
+
+
 def test_a_warning_of_an_earlier_step_is_in_the_report_on_the_whole_plan(team):
     ann = team.start("ann", "--worktree")
     lead = team.start("lead")

@@ -25,17 +25,29 @@ def describe(first, last, tip=TIP, after=("first",)):
 @pytest.mark.parametrize(
     ("first", "last", "text", "is_green"),
     [
-        (work(), work(), "Tested: cards at 23d6f2f has the work of all 2 steps. 180 tests pass, 38 of them new.", True),
-        (work(), work(tests=None), "Tested: cards at 23d6f2f has the work of all 2 steps. The check passes.", True),
+        (work(), work(), "Tested: cards at 23d6f2f has the work of both steps. 180 tests pass, 38 of them new.", True),
+        (work(), work(tests=None), "Tested: cards at 23d6f2f has the work of both steps. The check passes.", True),
         (work(), work(is_tested=False, tests=OLD), "9 tests pass. 2 tests fail as on main: test_a, test_b.", False),
         (work(), work(subfolder="api"), "Tested, only in api/: cards at", True),
         (None, work(), "has the work of 1 step. 180 tests pass, 38 of them new. No commit came from pay.", True),
+        (work(verdict="unchanged", is_tested=False, tests=None), work(), "No commit came from pay.", True),
         (work(warnings=["untested"]), work(), "Tested: cards", True),
         (work(warnings=["untested"]), work(is_whole_plan=False), "Tested, with 1 warning: cards", False),
         (work(warnings=["lost"], lasting_warnings=["lost"]), work(), "with 1 warning: cards at 23d6f2f. 180", False),
         (work(), work(branch=None), "Tested: the commit 23d6f2f has the work", False),
     ],
-    ids=["pass", "by 0.8", "old failures", "subfolder", "no commit", "cleared", "not cleared", "lasting", "no branch"],
+    ids=[
+        "pass",
+        "by 0.8",
+        "old failures",
+        "subfolder",
+        "no commit",
+        "untouched",
+        "cleared",
+        "not cleared",
+        "lasting",
+        "no branch",
+    ],
 )
 def test_a_tested_result_is_green_only_without_a_warning_or_failure(first, last, text, is_green):
     [result] = describe(first, last)
@@ -62,7 +74,7 @@ def test_a_result_that_is_not_tested_says_why(last, text):
 def test_the_command_for_a_branch_that_has_moved_does_not_name_the_branch():
     [result] = describe(work(), work(branch="fix;touch${IFS}RAN"), Tip(OTHER, has_checked_files=False))
     assert result.status == "not_tested"
-    assert result.text.endswith(f": git diff {COMMIT[:12]} {OTHER[:12]}")
+    assert result.text.endswith(f": git diff {OTHER[:12]} {COMMIT[:12]}")
 
 
 def test_two_last_steps_are_unmerged():

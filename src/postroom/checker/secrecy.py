@@ -19,6 +19,7 @@ _IDENTIFIERS = {
     "clone",
     "commit",
     "directory",
+    "dropped",
     "head",
     "kind",
     "repository",

@@ -9,7 +9,7 @@ from postroom.checker.submission import Submission
 from postroom.core.check_requests import CheckRequest
 from postroom.core.work import Verdict, Work
 from postroom.verify.earlier.wording import ask_to_restore, summarize, warn
-from postroom.verify.earlier.work import Loss
+from postroom.verify.earlier.work import Loss, list_dropped
 from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.wording import Level
 from postroom.verify.outcome import Cause, Outcome
@@ -158,7 +158,8 @@ def _list_lines(findings: Sequence[Finding], level: Level) -> list[str]:
 
 def _list_untold(losses: Sequence[Loss], request: CheckRequest) -> list[Loss]:
     """No agent is asked to merge work that is not approved."""
-    return [loss for loss in losses if loss.handover.is_trusted and loss.topic not in request.told]
+    open_losses = [loss for loss in losses if loss.handover.is_trusted and not loss.is_settled]
+    return [loss for loss in open_losses if loss.topic not in request.told]
 
 
 def _send_back_once(losses: Sequence[Loss], work: Work, text: str) -> Judgement:
@@ -171,6 +172,6 @@ def _with_losses(work: Work, losses: Sequence[Loss], request: CheckRequest) -> W
     step = f"{request.name or request.todo_id} by {request.agent}"
     warnings = [warn(loss, step=step, reason=request.result) for loss in losses]
     work = replace(work, warnings=[*warnings, *work.warnings])
-    if any(loss.is_whole for loss in losses):
-        return replace(work, verdict="incomplete", summary=work.summary.removeprefix(_NO_OWN_WORK))
+    if gone := [loss for loss in losses if loss.is_whole]:
+        return replace(work, verdict="incomplete", summary=summarize(gone), dropped=list_dropped(gone))
     return replace(work, lasting_warnings=[*warnings, *work.lasting_warnings])

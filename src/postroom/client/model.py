@@ -121,6 +121,8 @@ class Work(Record):
     """The report is about all changes since the plan's start."""
     lasting_warnings: list[str]
     """Those of the warnings that the check of a later step cannot clear."""
+    dropped: list[str]
+    """The ids of the earlier steps whose whole work it has merged, and then taken out on purpose."""
     run_id: str | None
     """The run that has made it, if a runner has."""
     has_foreign_code: bool

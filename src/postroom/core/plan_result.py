@@ -58,7 +58,7 @@ def describe_results(steps: Mapping[str, Step], find_tip: FindTip) -> list[PlanR
     for id, step in steps.items():
         if step.work and step.work.commit:
             repositories[step.work.repository][id] = step.work
-        else:
+        if not (step.work and step.work.commit) or _is_untouched(step.work):
             without_commit.append(step.name)
 
     results = []
@@ -80,7 +80,8 @@ def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindT
     work = max(last.values(), key=lambda work: (work.is_tested, work.tests is not None))
     warnings = []
     for id, other in works.items():
-        is_superseded = work.is_whole_plan and other is not work
+        has_reason_for_lack = work.verdict == "incomplete" and other.dropped
+        is_superseded = work.is_whole_plan and other is not work and not has_reason_for_lack
         lines = other.lasting_warnings if is_superseded else other.warnings
         warnings += [f"{steps[id].name}: {line}" for line in lines]
     if len({other.commit for other in last.values()}) > 1 and all(steps[id].is_merged for id in last):
@@ -102,28 +103,31 @@ def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindT
         warnings=warnings,
     )
     if not (work.is_tested or work.tests):
-        reason = work.label if work.verdict in ("passed", "incomplete") else work.headline
+        reason = work.label if work.verdict == "passed" else work.headline
         return replace(result, text=f"Not tested as a whole{place}: {work.revision} ({reason}).")
     if work.tests and work.tests.has_many_failures:
         text = f"Not tested{place}: too many tests fail on {work.revision}. {work.tests.describe()}"
         return replace(result, text=text)
     tip = find_tip(work) if work.branch else None
     if tip and not tip.has_checked_files:
-        command = f"git diff {commit[:12]} {tip.commit[:12]}"
+        command = f"git diff {tip.commit[:12]} {commit[:12]}"
         text = f"the tip of {work.branch} does not have the files that have passed"
+        if work.is_uncommitted:
+            text += f", which {work.agent} has left uncommitted in {work.directory}"
         return replace(result, text=f"Not tested{place}: {text}. Those are the commit {commit[:12]}: {command}")
     merged = [id for id in works if steps[id].is_merged and id not in last]
-    observed = [other for id, other in works.items() if id not in merged]
-    result = _describe_tested(result, tip, observed, place=place, has_all_steps=len(observed) == len(steps))
+    observed = [other for id, other in works.items() if id not in merged and not _is_untouched(other)]
+    is_exact = not any(other.lasting_warnings for other in works.values())
+    covered = _count_steps(len(observed), is_all=len(observed) == len(steps)) if is_exact else ""
+    result = _describe_tested(result, tip, place=place, covered=covered)
     if merged:
         names = some_of([steps[id].name for id in merged])
         return replace(result, text=f"{result.text} The work of {names} was merged before, by pull request.")
     return result
 
 
-def _describe_tested(
-    result: PlanResult, tip: Tip | None, works: Sequence[Work], *, place: str, has_all_steps: bool
-) -> PlanResult:
+def _describe_tested(result: PlanResult, tip: Tip | None, *, place: str, covered: str) -> PlanResult:
+    """`covered` counts the steps whose work the commit has. It is empty if a warning casts doubt on that."""
     commit = tip.commit if tip else str(result.commit)
     heading = f"Tested{place}"
     if result.subfolder:
@@ -131,10 +135,7 @@ def _describe_tested(
     if count := len(result.warnings):
         heading += ", with 1 warning" if count == 1 else f", with {count:,} warnings"
     subject = f"{result.branch} at {commit[:7]}" if tip else f"the commit {commit[:7]}"
-    if any(work.lasting_warnings for work in works):
-        sentences = [f"{heading}: {subject}."]
-    else:
-        sentences = [f"{heading}: {subject} has the work of {_count_steps(len(works), is_all=has_all_steps)}."]
+    sentences = [f"{heading}: {subject} has the work of {covered}." if covered else f"{heading}: {subject}."]
     sentences.append(result.tests.describe() if result.tests else "The check passes.")
     if not result.branch:
         sentences.append(f"It is on no branch (to make one: git branch NAME {commit[:12]}).")
@@ -144,9 +145,16 @@ def _describe_tested(
     return replace(result, status="tested", text=" ".join(sentences), commit=commit, is_green=is_green)
 
 
+def _is_untouched(work: Work) -> bool:
+    """A step that has only merged another one's commit has changed nothing either, but its tests have run."""
+    return work.verdict == "unchanged" and not (work.is_tested or work.tests)
+
+
 def _count_steps(count: int, *, is_all: bool) -> str:
     if count == 1:
         return "the only step" if is_all else "1 step"
+    if count == 2 and is_all:
+        return "both steps"
     return f"all {count:,} steps" if is_all else f"{count:,} steps"
 
 

@@ -98,6 +98,8 @@ class Work(Checkout):
     """The report is about all changes since the plan's start, and not only about those of this last step."""
     lasting_warnings: list[str] = field(default_factory=list)
     """Those of the warnings that the check of a later step cannot clear, such as that earlier work was dropped."""
+    dropped: list[str] = field(default_factory=list)
+    """The ids of the earlier steps whose whole work it has merged, and then taken out on purpose."""
     run_id: str | None = None
     """The run that has made it, if a runner has."""
     has_foreign_code: bool = False

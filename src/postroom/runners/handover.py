@@ -73,7 +73,8 @@ def describe_work(run: Run, todo_id: str, step: StepReport | None = None) -> Wor
     )
     if not step:
         return work
-    return replace(work, base=step.base, tests=None if step.lack else step.tests, is_whole_plan=step.is_whole_plan)
+    tests = None if step.lack else step.tests
+    return replace(work, base=step.base, tests=tests, is_whole_plan=step.is_whole_plan, dropped=step.dropped)
 
 
 def _choose_verdict(run: Run, step: StepReport | None) -> tuple[Verdict, str]:

@@ -336,6 +336,7 @@ class StepReport:
     has_predecessors: bool = False
     lack: str = ""
     """Which earlier steps are wholly gone."""
+    dropped: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -15,7 +15,7 @@ from postroom.runners.supervision.preparation import PreparedRun
 from postroom.verify.change_check import CheckedChange
 from postroom.verify.earlier.steps import find_contained, find_present
 from postroom.verify.earlier.wording import ask_to_restore, summarize, warn
-from postroom.verify.earlier.work import EarlierWork, Loss
+from postroom.verify.earlier.work import EarlierWork, Loss, list_dropped
 from postroom.verify.evidence.model import Finding
 
 
@@ -50,7 +50,7 @@ class EarlierSteps:
         if not self._lineage.predecessors:
             return []
         losses = [loss for loss in self._examine(run).losses if loss.handover.is_trusted and not self._recall(loss)]
-        untold = [loss for loss in losses if loss.handover.todo_id not in self._told]
+        untold = [loss for loss in losses if not (loss.is_settled or loss.handover.todo_id in self._told)]
         self._told.update(loss.handover.todo_id for loss in untold)
         return [ask_to_restore(untold)] if untold else []
 
@@ -79,6 +79,7 @@ class EarlierSteps:
             is_whole_plan=examination.is_whole_plan and self._job.policy.evidence,
             has_predecessors=examination.has_predecessors,
             lack=summarize(gone) if gone else "",
+            dropped=list_dropped(gone),
         )
 
     def _recall(self, loss: Loss) -> str:

@@ -35,8 +35,10 @@ def ask_to_restore(losses: Sequence[Loss]) -> str:
 def warn(loss: Loss, *, step: str, reason: str) -> str:
     """`step` names the one that has lost the work, and `reason` is what its author has said."""
     warning = f"Work of {loss.handover.describe()} is missing from {step}: {loss.describe()}"
-    if reason.strip():
-        warning += f". Its author says: {on_one_line(reason)}"
+    if loss.is_settled:
+        warning += ". An earlier step has dropped it"
+    elif reason.strip():
+        warning += f". The reason given: {on_one_line(reason)}"
     return warning
 
 

@@ -33,6 +33,8 @@ class Loss:
     """Most of its code is gone, and most of its tests."""
     is_unmerged: bool = False
     """A merge of its commit would bring the work in."""
+    is_settled: bool = False
+    """A step between has dropped it on purpose, and has given its reason."""
 
     @property
     def topic(self) -> str:
@@ -168,12 +170,14 @@ class EarlierWork:
         if not places:
             return
         is_whole = _is_whole(places, list_places(step.changes))
+        is_unmerged = not was_taken or (is_whole and not is_contained)
         self._lost_places[step] = places
         self._losses[step] = Loss(
             handover=step.handover,
             paths=sorted({place.path for place in places}),
             is_whole=is_whole,
-            is_unmerged=not was_taken or (is_whole and not is_contained),
+            is_unmerged=is_unmerged,
+            is_settled=not is_unmerged and any(step.id in other.handover.work.dropped for other in self._steps.all),
         )
 
     def _may_run(self, step: Step) -> bool:
@@ -192,6 +196,11 @@ class EarlierWork:
         without = commit_edited(self._git, step.commit, [place.path], lambda _, new: _undo(edit, old=old, new=new))
         results = contracts.run(without, tests, name="an earlier step without some of its lines")
         return not results.has_passed and not all(map(results.passes, tests))
+
+
+def list_dropped(losses: Sequence[Loss]) -> list[str]:
+    """Return the ids of the steps whose whole work was merged, and then taken out."""
+    return [loss.handover.todo_id for loss in losses if loss.is_whole and not loss.is_unmerged]
 
 
 def _list_commits(handover: Handover) -> list[str]:
