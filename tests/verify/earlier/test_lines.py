@@ -127,6 +127,12 @@ def test_the_latest_step_is_to_be_merged_even_if_it_only_takes_work_back(history
     assert history.finish(":").list_unmerged() == [history.lineage.predecessors[1].work.commit]
 
 
+def test_the_same_lines_in_another_steps_file_have_not_moved_there(history):
+    history.add_step("tax", "echo 'RATE = 1' > tax.py")
+    history.add_step("fee", "echo 'RATE = 1' > fee.py")
+    assert list_lost(history.finish("git merge -q tax")) == {"fee": ["fee.py"]}
+
+
 def test_code_without_its_tests_is_no_whole_loss(history):
     history.add_step("tax", TAX)
     [loss] = history.finish("git merge -q tax; git checkout -q main test_shop.py").losses

@@ -77,12 +77,11 @@ class LineSearch:
             return self._is_file_lost(step, place.path, may_be_rewritten=may_be_rewritten)
         if not place.edit.added:  # the removed lines are back
             return True
-        since = self._read_since(step)
-        balance = Counter[str]()
-        for file in since.values():
-            balance.update(file.added)
-            balance.subtract(file.removed)
         own = self._list_own_lines(place.path, place.edit)
+        balance = Counter[str]()
+        for path, file in self._read_since(step).items():
+            balance.update(file.added - self._count_lookalikes(path, place, own))
+            balance.subtract(file.removed)
         gone = [line for line in own if balance[line] < 0]
         if not _is_most(len(gone), len(own)):
             return False
@@ -108,6 +107,16 @@ class LineSearch:
             lines = list(edit.removed.elements())
             undone = [line for line in lines if now[line] > then[line]]
         return not _is_most(len(undone), len(lines))
+
+    def _count_lookalikes(self, path: str, place: Place, lines: list[str]) -> Counter[str]:
+        """Count what steps have added to another file, without having taken these lines from their place."""
+        added = Counter[str]()
+        for step in self._steps.all:
+            origin = step.changes.get(place.path)
+            has_moved_them = origin and not origin.removed.keys().isdisjoint(lines)
+            if path != place.path and path in step.changes and not has_moved_them:
+                added += step.changes[path].added
+        return added
 
     def _list_own_lines(self, path: str, edit: Edit) -> list[str]:
         """Two features in one file often have the same frame, which does not show that both are there."""
