@@ -133,6 +133,12 @@ def test_the_same_lines_in_another_steps_file_have_not_moved_there(history):
     assert list_lost(history.finish("git merge -q tax")) == {"fee": ["fee.py"]}
 
 
+def test_a_removed_line_is_not_back_because_another_step_has_written_the_same(history):
+    history.add_step("tidy", "sed -i /sells/d README.md")
+    history.add_step("title", "sed -i '1i It sells things.' README.md")
+    assert not history.finish("git merge -q tidy; git merge -q --no-edit title").losses
+
+
 def test_code_without_its_tests_is_no_whole_loss(history):
     history.add_step("tax", TAX)
     [loss] = history.finish("git merge -q tax; git checkout -q main test_shop.py").losses

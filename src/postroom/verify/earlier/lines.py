@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from postroom.git.inclusion import list_other_sides
-from postroom.git.line_changes import Edit, LineChanges, read_line_changes
+from postroom.git.line_changes import Edit, FileEdits, LineChanges, read_line_changes
 from postroom.git.listings import TreeEntry
 from postroom.git.repository import Git
 from postroom.verify.earlier.contents import Contents
@@ -75,10 +75,12 @@ class LineSearch:
         """For a missing place. Only a commit that has once had the step's change can have rewritten it."""
         if place.edit is None:
             return self._is_file_lost(step, place.path, may_be_rewritten=may_be_rewritten)
-        if not place.edit.added:  # the removed lines are back
-            return True
+        if not place.edit.added:
+            return self._are_back(step, place.path, list(place.edit.removed.elements()))
         own = self._list_own_lines(place.path, place.edit)
         balance = Counter[str]()
+        for file in self._list_parallel(step, place.path):
+            balance.update(file.removed)
         for path, file in self._read_since(step).items():
             balance.update(file.added - self._count_lookalikes(path, place, own))
             balance.subtract(file.removed)
@@ -107,6 +109,22 @@ class LineSearch:
             lines = list(edit.removed.elements())
             undone = [line for line in lines if now[line] > then[line]]
         return not _is_most(len(undone), len(lines))
+
+    def _are_back(self, step: Step, path: str, removed: list[str]) -> bool:
+        expected = self._contents.lines_of(step.changes[path].new).copy()
+        for file in self._list_parallel(step, path):
+            expected += file.added
+        now = self._contents.lines_of(self._contents.find(self._head, path))
+        return _is_most(sum(now[line] > expected[line] for line in removed), len(removed))
+
+    def _list_parallel(self, step: Step, path: str) -> list[FileEdits]:
+        """Return what the steps beside this one have done to a file, where the same lines may stand elsewhere."""
+        files = []
+        for other in set(self._steps.all).difference(self._steps.list_from([step])):
+            is_beside = path in other.changes and step not in self._steps.list_from([other])
+            if is_beside and len(self._git.independent([step.commit, other.commit])) == 2:
+                files.append(other.changes[path])
+        return files
 
     def _count_lookalikes(self, path: str, place: Place, lines: list[str]) -> Counter[str]:
         """Count what steps have added to another file, without having taken these lines from their place."""
