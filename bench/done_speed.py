@@ -68,8 +68,9 @@ there are no dependencies. A handover is the claim and the completion. The first
 each agent's first check makes its copy. The last step is checked as the whole plan.
 """
 ABOUT_MERGE = """\
-Two agents each add a function and its test to the same two files, and a third one merges both. The table counts how
-often its completion starts pytest. A last step also runs the plan's new tests without the plan's code, for its report.
+Two agents each add a function and its test, and a third one merges both. The table counts how often its completion
+starts pytest. Looking for the earlier work needs no run. A second run belongs to the report, and tries new tests
+without their code: those of the whole plan for a last step, and otherwise those that were in a conflict.
 """
 
 
@@ -246,20 +247,20 @@ def measure_claims() -> None:
     publish("A claim", ABOUT_CLAIMS, rows)
 
 
-def add_feature(agent: Agent, number: int) -> None:
-    with (agent.folder / "cart.py").open("a") as file:
+def add_feature(agent: Agent, number: int, module: str) -> None:
+    with (agent.folder / f"{module}.py").open("a") as file:
         file.write(f"\n\ndef part_{number}():\n    return {number}\n")
-    with (agent.folder / "test_0.py").open("a") as file:
-        file.write(f"\n\ndef test_part_{number}():\n    assert cart.part_{number}() == {number}\n")
-    agent.do("git commit -qam Feature")
+    with (agent.folder / f"test_{module}.py").open("a") as file:
+        file.write(f"\n\ndef test_part_{number}():\n    assert __import__('{module}').part_{number}() == {number}\n")
+    agent.do("git add .; git commit -qm Feature")
 
 
-def time_handover(team: Team, agent: Agent, id: str, number: int) -> float:
+def time_handover(team: Team, agent: Agent, id: str, number: int, module: str = "cart") -> float:
     started = time.monotonic()
     claimed = agent.claim(id)
     claim_s = time.monotonic() - started
     agent.do(claimed["merge_command"] or ":")
-    add_feature(agent, number)
+    add_feature(agent, number, module)
     complete_s = time_script(agent, f"postroom todo complete {id}")
     assert team.show(id)["work"]["is_tested"]
     return claim_s + complete_s
@@ -278,13 +279,14 @@ def measure_chain() -> None:
     publish("A chain of steps", ABOUT_CHAIN, rows)
 
 
-def count_merge_runs(*, is_last_step: bool) -> int:
+def count_merge_runs(*, is_last_step: bool, has_conflict: bool) -> int:
     with open_team(packages=0, tests_s=0) as team:
         (team.clone / ".git/info/attributes").write_text("* merge=union\n")
         steps = {"ann": [], "bob": [], "merge": ["ann", "bob"]}
         _, *ids = team.plan(**steps if is_last_step else steps | {"later": ["merge"]})
         for number, name in enumerate(["ann", "bob"]):
-            time_handover(team, team.start(name, "--worktree", check=CHECK), ids[number], number)
+            agent = team.start(name, "--worktree", check=CHECK)
+            time_handover(team, agent, ids[number], number, "cart" if has_conflict else name)
         lead = team.start("lead", check=CHECK)
         lead.do(lead.claim(ids[2])["merge_command"])
         runs = count_runs(team)
@@ -293,9 +295,10 @@ def count_merge_runs(*, is_last_step: bool) -> int:
 
 
 def measure_merge() -> None:
-    rows = [["the merge is", "runs"]]
-    rows.append(["followed by another step", str(count_merge_runs(is_last_step=False))])
-    rows.append(["the last step", str(count_merge_runs(is_last_step=True))])
+    rows = [["the merge is", "runs without a conflict", "runs with one"]]
+    for name, is_last_step in {"followed by another step": False, "the last step": True}.items():
+        runs = [count_merge_runs(is_last_step=is_last_step, has_conflict=conflict) for conflict in (False, True)]
+        rows.append([name, *map(str, runs)])
     publish("An honest merge", ABOUT_MERGE, rows)
 
 
