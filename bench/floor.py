@@ -60,11 +60,12 @@ class Floor(System):
         async def work(cursor: Any) -> None:
             lease = {"place": 1, "owner": "bench", "lease_id": new_id("ls"), "lease_s": 60}
             wanted = {"owners": ["bench"], "alone": True, "queues": ["q"], "trusted_only": False, "limit": BATCH}
+            guards = {"has_verdict": False, "allows_all": True, "allowed": []}
             while claimed := await self.run(cursor, "claim", rows=[lease], **wanted):
                 for each in claimed:
                     await jobs.run(from_json(each[PAYLOAD_COLUMN]))
                 rows = [{"id": each[0], "lease_id": lease["lease_id"]} for each in claimed]
-                await self.run(cursor, "complete", rows=rows, skip_queues=[], skip_linked=True, has_verdict=False)
+                await self.run(cursor, "complete", rows=rows, skip_queues=[], skip_linked=True, **guards)
 
         await asyncio.gather(*map(work, self.cursors))
 
