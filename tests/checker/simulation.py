@@ -93,8 +93,6 @@ class Step:
     """Its own edits, once it is done."""
     was_reverted: bool = False
     """A later step has removed its feature. A few lines with its marks may be left."""
-    restored: set[int] = field(default_factory=set)
-    """The edits of earlier steps that it has put back."""
     settled: set[int] = field(default_factory=set)
     """The edits of earlier steps that it has dropped with a warning."""
     may_ask: bool = False
@@ -446,7 +444,6 @@ class Simulation:
             for note in sh(self.clone.folder, f"git show {earlier.files.tree}:src/notes.py").splitlines():
                 if find_edits(note) & (earlier.handed_over - files.edits):
                     self.do(member, f"grep -qxF '{note}' src/notes.py || echo '{note}' >> src/notes.py")
-                    member.step.restored |= find_edits(note)
         self.commit_or_forget(member)
 
     def hold_port(self, member):
@@ -609,7 +606,8 @@ class Simulation:
         if work.get("is_whole_plan"):
             own |= {edit for earlier in step.ancestors for edit in earlier.handed_over} & files.edits
             foreign = set()
-        assert not (added - removed - step.restored) & foreign, "another step's lines are credited"
+        notes = find_edits("\n".join(line for line in lines if "NOTES" in line))  # a conflict is the merger's work
+        assert not (added - removed - notes) & foreign, "another step's lines are credited"
         assert own <= added, "its own lines are not credited"
         named = {int(number) for number in re.findall(r"test_part_(\d+)", work["summary"])}
         assert not named & foreign, "another step's tests are credited"
