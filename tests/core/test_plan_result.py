@@ -15,6 +15,7 @@ MANY = SuiteCounts(base="main", has_old_failures=True, failing=60, failing_names
 
 def work(**fields):
     usual = {"agent": "ann", "verdict": "passed", "check": "pytest", "repository": "shop", "branch": "cards"}
+    usual["base"] = OTHER
     return Work(**usual | {"commit": COMMIT, "is_tested": True, "tests": PASSES, "is_whole_plan": True} | fields)
 
 
@@ -38,7 +39,7 @@ def describe(first, last, tip=TIP, after=("first",)):
     ],
     ids=[
         "pass",
-        "by 0.8",
+        "no counts",
         "old failures",
         "subfolder",
         "no commit",
@@ -75,6 +76,13 @@ def test_the_command_for_a_branch_that_has_moved_does_not_name_the_branch():
     [result] = describe(work(), work(branch="fix;touch${IFS}RAN"), Tip(OTHER, has_checked_files=False))
     assert result.status == "not_tested"
     assert result.text.endswith(f": git diff {OTHER[:12]} {COMMIT[:12]}")
+
+
+def test_a_last_step_that_has_not_looked_for_earlier_work_does_not_vouch_for_it():
+    [result] = describe(work(), work(base=None))
+    assert not result.is_green
+    assert "has the work" not in result.text
+    assert result.warnings == ["merge: Its check has not looked for the earlier steps' work"]
 
 
 def test_two_last_steps_are_unmerged():

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal, NamedTuple
 
+from postroom.core.graph import find_reachable
 from postroom.core.text import printable, some_of
 from postroom.core.work import SuiteCounts, Work
 
@@ -75,7 +76,7 @@ def describe_results(steps: Mapping[str, Step], find_tip: FindTip) -> list[PlanR
 
 
 def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindTip, *, place: str) -> PlanResult:
-    earlier = _find_ancestors(steps, list(works))
+    earlier = find_reachable({id: step.after for id, step in steps.items()}, works)
     last = {id: work for id, work in works.items() if id not in earlier}
     work = max(last.values(), key=lambda work: (work.is_tested, work.tests is not None))
     warnings = []
@@ -118,6 +119,10 @@ def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindT
     merged = [id for id in works if steps[id].is_merged and id not in last]
     observed = [other for id, other in works.items() if id not in merged and not _is_untouched(other)]
     is_exact = not any(other.lasting_warnings for other in works.values())
+    if len(observed) > 1 and not work.has_seen_predecessors:  # as with a checker or a run of release 0.8
+        is_exact = False
+        names = some_of([steps[id].name for id in last])
+        result = replace(result, warnings=[*warnings, f"{names}: Its check has not looked for the earlier steps' work"])
     covered = _count_steps(len(observed), is_all=len(observed) == len(steps)) if is_exact else ""
     result = _describe_tested(result, tip, place=place, covered=covered)
     if merged:
@@ -156,13 +161,3 @@ def _count_steps(count: int, *, is_all: bool) -> str:
     if count == 2 and is_all:
         return "both steps"
     return f"all {count:,} steps" if is_all else f"{count:,} steps"
-
-
-def _find_ancestors(steps: Mapping[str, Step], ids: list[str]) -> set[str]:
-    ancestors: set[str] = set()
-    while ids:
-        step = steps.get(ids.pop())
-        new = set(step.after if step else ()) - ancestors
-        ancestors |= new
-        ids += new
-    return ancestors

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from postroom.core.check_requests import Handover, Lineage
 from postroom.core.db import Database, Transaction
+from postroom.core.graph import find_reachable
 from postroom.core.work import Checkout, Work
 
 
@@ -43,22 +44,12 @@ async def read_lineage(db: Database | Transaction, todo_id: str, *, accepts_fork
     )
 
 
-def _find_ancestors(after: Mapping[str, Sequence[str]], todo_id: str) -> set[str]:
-    ancestors: set[str] = set()
-    pending = [todo_id]
-    while pending:
-        new = set(after.get(pending.pop(), ())) - ancestors
-        ancestors |= new
-        pending += new
-    return ancestors
-
-
 def _mark_merged(handovers: list[Handover], after: Mapping[str, Sequence[str]]) -> list[Handover]:
     """A merged pull request has brought the earlier steps in its repository along. People have accepted that code."""
     merged: set[tuple[str, str | None]] = set()
     for handover in handovers:
         if handover.is_merged:
-            ids = [handover.todo_id, *_find_ancestors(after, handover.todo_id)]
+            ids = [handover.todo_id, *find_reachable(after, [handover.todo_id])]
             merged.update((id, handover.work.repository) for id in ids)
     result = []
     for handover in handovers:
@@ -76,7 +67,7 @@ def _withhold(handovers: list[Handover], after: Mapping[str, Sequence[str]]) -> 
     result = []
     for handover in handovers:
         work = handover.work
-        included = {handover.todo_id, *_find_ancestors(after, handover.todo_id)}
+        included = {handover.todo_id, *find_reachable(after, [handover.todo_id])}
         ids = [
             source.todo_id
             for source in sources

@@ -1,10 +1,11 @@
 """The steps before a commit, each with its own change."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from postroom.core.check_requests import Handover
+from postroom.core.graph import find_reachable
 from postroom.git.line_changes import LineChanges, read_line_changes
 from postroom.git.merging import join_commits
 from postroom.git.repository import Repository
@@ -39,11 +40,11 @@ class Steps:
                 self._before[predecessor].append(id)
 
         observers = [step for step in steps if step.handover.is_trusted and step.handover.work.has_seen_predecessors]
-        observed = _follow(after, [step.id for step in observers])
+        observed = find_reachable(after, [step.id for step in observers])
         self._carriers: dict[str, list[Step]] = defaultdict(list)
         for step in observers:
             if step.id not in observed:
-                for id in _follow(after, [step.id]):
+                for id in find_reachable(after, [step.id]):
                     self._carriers[id].append(step)
 
     @classmethod
@@ -56,7 +57,7 @@ class Steps:
             commit = commits[handover.todo_id]
             base = handover.work.base
             if base is None or base not in present:
-                earlier = [commits[id] for id in sorted(_follow(after, [handover.todo_id])) if id in commits]
+                earlier = [commits[id] for id in sorted(find_reachable(after, [handover.todo_id])) if id in commits]
                 base = _estimate_base(git, commit, start=start, earlier=earlier)
             pairs.append((base, commit))
         steps = []
@@ -77,7 +78,7 @@ class Steps:
 
     def list_from(self, steps: Collection[Step]) -> list[Step]:
         """Return these steps, and those that come after any of them."""
-        later = _follow(self._before, [step.id for step in steps])
+        later = find_reachable(self._before, [step.id for step in steps])
         return [step for step in self.all if step in steps or step.id in later]
 
 
@@ -104,14 +105,3 @@ def _estimate_base(git: Repository, commit: str, *, start: str, earlier: Sequenc
     if fork := git.query("merge-base", commit, start):
         parts.append(fork)
     return join_commits(git, parts or [start])
-
-
-def _follow(graph: Graph, ids: Iterable[str]) -> set[str]:
-    """Return the ids that can be reached from these, in one step or more."""
-    reached: set[str] = set()
-    pending = list(ids)
-    while pending:
-        new = set(graph.get(pending.pop(), ())) - reached
-        reached |= new
-        pending += new
-    return reached
