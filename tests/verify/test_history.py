@@ -32,7 +32,16 @@ def test_a_later_result_takes_no_pass_back(git):
     open_history(git).add("pytest", "tree", Passes(True, True, [("test_cart.py", "test_a")]))
     open_history(git).add("pytest", "tree", Passes(tests=[("test_cart.py", "test_b")]))
     tests = {("test_cart.py", "test_a"), ("test_cart.py", "test_b")}
-    assert open_history(git).read("pytest", "tree") == Passes(True, True, tests)
+    assert open_history(git).read("pytest", "tree")[:3] == (True, True, tests)
+
+
+def test_the_duration_and_the_old_failures_are_those_of_the_newest_ancestor_with_a_verdict(git):
+    open_history(git).add("pytest", git.tree_of("main~2"), Passes(True, duration_s=2, old_failures=["test_a"]))
+    open_history(git).add("pytest", git.tree_of("main~"), Passes(True, duration_s=3, old_failures=["test_b"]))
+    open_history(git).add("pytest", git.tree_of("main~"), Passes(tests=[("test_cart.py", "test_a")], duration_s=1))
+    last = open_history(git).find_last_verdict("pytest", git, "main")
+    assert last.duration_s == 3
+    assert last.old_failures == ["test_b"]
 
 
 def test_only_some_trees_are_kept(git, monkeypatch):

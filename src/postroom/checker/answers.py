@@ -12,6 +12,7 @@ from postroom.checker.claims import Claim, ClaimLog
 from postroom.checker.connection import Connection, is_daemon_away
 from postroom.checker.folder import AgentFolder
 from postroom.checker.jobs import Jobs, describe_error
+from postroom.checker.known import describe_check
 from postroom.checker.launch import Launch
 from postroom.checker.leftovers import inspect_start
 from postroom.checker.neighbours import warn_of_neighbours
@@ -85,7 +86,8 @@ class Answers:
             folder.fetch_predecessors(request)  # so that the claim's command can merge them
             is_done_here = partial(self._connection.is_done_in, str(folder.root))
             start = inspect_start(folder.git, request, start, log.read(), is_done_here)
-            self._connection.record_start(request.id, start)
+            check = describe_check(self._launch, folder.git, start.commit)
+            self._connection.record_start(request.id, replace(start, check=check))
 
     def _submit(self, request: CheckRequest) -> Submission:
         launch = self._launch

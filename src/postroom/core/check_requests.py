@@ -21,6 +21,19 @@ class Leftover:
 
 
 @dataclass(frozen=True, kw_only=True)
+class KnownCheck:
+    """An agent's check, and what it has shown on the files of a claim or on their newest ancestor."""
+
+    command: str
+    usual_s: float | None = None
+    """How long one run of the command takes. None before its first verdict."""
+    failing: int = 0
+    """How many tests are known to fail."""
+    known_failures: list[str] = field(default_factory=list)
+    """The first 50 of them."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Start(Checkout):
     """A folder as it was when its agent claimed a todo. `commit` has the uncommitted files too."""
 
@@ -33,6 +46,7 @@ class Start(Checkout):
     leftovers: list[Leftover] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     """What the claim tells the agent."""
+    check: KnownCheck | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -5,7 +5,7 @@ This never excuses a failure, and never replaces a run. It only shows that a fai
 
 import json
 import logging
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -33,6 +33,9 @@ class Passes(NamedTuple):
     has_passed: bool = False
     tests: Collection[tuple[str, str]] = frozenset()
     """The file and function of each test that has passed."""
+    duration_s: float = 0
+    old_failures: Sequence[str] = ()
+    """The names of the tests that have failed there last time, and were not blamed on that tree."""
 
 
 class History:
@@ -44,22 +47,26 @@ class History:
 
     def has_given_verdict(self, git: Git, commit: str) -> bool:
         """Return whether each check has given a verdict on the files of a commit, or of one of its ancestors."""
+        return all(self.find_last_verdict(check, git, commit) for check in self._folders)
+
+    def find_last_verdict(self, check: str, git: Git, commit: str) -> Passes | None:
+        """Return what is known of a commit, or else of its newest ancestor on which the check has given a verdict."""
+        known = {file.name for file in self._folders[check].glob("*")}
+        if not known:
+            return None
         trees = git.query("log", "--no-show-signature", "--format=%T", f"-{MAX_ANCESTORS}", commit, "--").split()
-        for check, folder in self._folders.items():
-            known = {file.name for file in folder.glob("*")}.intersection(trees)
-            if not any(self.read(check, tree).has_verdict for tree in known):
-                return False
-        return True
+        seen = (self.read(check, tree) for tree in trees if tree in known)
+        return next((passes for passes in seen if passes.has_verdict), None)
 
     def read(self, check: str, tree: str) -> Passes:
         with suppress(OSError, ValueError):  # that tree was never checked
-            has_verdict, has_passed, tests = json.loads((self._folders[check] / tree).read_text())
-            return Passes(has_verdict, has_passed, {(file, function) for file, function in tests})
+            passes = Passes(*json.loads((self._folders[check] / tree).read_text()))
+            return passes._replace(tests={(file, function) for file, function in passes.tests})
         return Passes()
 
     def add(self, check: str, tree: str, passes: Passes) -> None:
         """Add to what is known of a tree. Nothing that was seen there is taken back."""
-        if not any(passes):
+        if not (passes.has_verdict or passes.tests):
             return
         folder = self._folders[check]
         try:
@@ -67,10 +74,10 @@ class History:
             folder.mkdir(parents=True, exist_ok=True)
             with locked(folder, timeout_s=LOCK_TIMEOUT_S):
                 known = self.read(check, tree)
-                has_verdict = known.has_verdict or passes.has_verdict
-                has_passed = known.has_passed or passes.has_passed
-                tests = sorted({*known.tests, *passes.tests})
-                write_atomically(folder / tree, json.dumps([has_verdict, has_passed, tests]))
+                joined = (passes if passes.has_verdict else known)._replace(
+                    has_passed=known.has_passed or passes.has_passed, tests=sorted({*known.tests, *passes.tests})
+                )
+                write_atomically(folder / tree, json.dumps(joined))
                 for file in sorted(folder.iterdir(), key=lambda file: file.stat().st_mtime)[:-MAX_TREES]:
                     file.unlink()
         except OSError as error:  # an agent's sandbox may not let it write there

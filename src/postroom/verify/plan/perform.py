@@ -1,6 +1,6 @@
 """Read the facts of a change, and perform the runs that the plan asks for."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from postroom.git.edits import commit_edited
@@ -18,6 +18,7 @@ from postroom.verify.evidence.model import Finding
 from postroom.verify.evidence.observations import Observations
 from postroom.verify.evidence.roles import is_plainly_test
 from postroom.verify.evidence.submodule_findings import about_submodules
+from postroom.verify.evidence.tally import Test
 from postroom.verify.execution.executor import FULL_DISK
 from postroom.verify.execution.hangs import hang_limit_s
 from postroom.verify.execution.hidden_failures import reveal
@@ -76,18 +77,24 @@ def remember(seen: Observations, verifier: Verifier) -> None:
         return
     change = seen.facts.change
     for name, comparison in seen.comparisons.items():
-        verifier.history.add(name, verifier.git.tree_of(change.commit), _passes_of(comparison.head))
+        on_head = _passes_of(comparison.head, comparison.old_failures)
+        verifier.history.add(name, verifier.git.tree_of(change.commit), on_head)
         if not comparison.base:
             continue
-        passes = _passes_of(comparison.base)
+        passes = _passes_of(comparison.base, comparison.base_tally.failing if comparison.base_tally else ())
         if comparison.not_on_base is not None:  # only a sample has run
-            passes = Passes(passes.has_verdict, tests=set(passes.tests).difference(comparison.not_on_base))
+            passes = passes._replace(has_passed=False, tests=set(passes.tests).difference(comparison.not_on_base))
         verifier.history.add(name, verifier.git.tree_of(change.base.commit), passes)
 
 
-def _passes_of(tree: TreeResult) -> Passes:
-    has_passed = tree.result.has_passed and not tree.gap
-    return Passes(tree.gives_verdict, has_passed, tree.tally.passing if tree.tally else ())
+def _passes_of(tree: TreeResult, old_failures: Collection[Test]) -> Passes:
+    return Passes(
+        has_verdict=tree.gives_verdict,
+        has_passed=tree.result.has_passed and not tree.gap,
+        tests=tree.tally.passing if tree.tally else (),
+        duration_s=tree.result.command.duration_s,
+        old_failures=sorted(tree.tally.names(old_failures)) if tree.tally else (),
+    )
 
 
 def _recall(verifier: Verifier, commit: str) -> dict[str, Passes]:
