@@ -11,13 +11,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import NamedTuple
 from unittest.mock import patch
 
 import psutil
 
 import benchmark
 import report
-from checker.support import Agent, Team
+from checker.support import Agent, Team, result_of
 from postroom.cli import plugin
 from processes import serve, wait_until
 from runners.repositories import sh
@@ -33,12 +34,26 @@ PAUSE_S = benchmark.size(0.5, smoke=0)
 """Between two hooks, so that the checker sees both the beginning and the end of a turn."""
 CHAIN_STEPS = benchmark.size(100, smoke=3)
 CHECK = "python -m pytest --disable-plugin-autoload -q"
-COUNT_RUNS = """import os
+COUNT_RUNS = f"""import os
+
+old_tests = set()
+
+def note(event):
+    with open(os.environ["RUNS_FILE"], "a") as file:
+        print(event, file=file)
 
 def pytest_sessionstart():
-    with open(os.environ["RUNS_FILE"], "a") as file:
-        file.write("run\\n")
+    note("run")
+
+def pytest_runtest_call(item):
+    if item.name == "test_old":
+        old_tests.add(item.nodeid)
+
+def pytest_sessionfinish():
+    if len(old_tests) == {TEST_FILES}:
+        note("whole")
 """
+FAILING_TEST = "\ndef test_failing():\n    raise ConnectionError('no network')\n"
 PROJECT = f"""\
 In all sections, the project has {TEST_FILES} test files that sleep for {TESTS_S} s in all. Its dependencies are
 {PACKAGES} MB in {PACKAGES * len(PACKAGE):,} ignored files. The agent is a shell that `postroom run` has started.
@@ -46,7 +61,15 @@ In all sections, the project has {TEST_FILES} test files that sleep for {TESTS_S
 ABOUT_COMPLETE = """\
 For each todo, the agent fixes a function, adds a test, types the tests, commits, and calls `postroom todo complete`.
 That call is timed, and ratios are to the typed tests. Later todos are the median of {rounds}. For the last one, the
-agent first calls the MCP tool `verify`.
+agent first calls the MCP tool `verify`. An old failure is a test that fails in every commit. Runs are the starts of
+pytest during the call; for later todos, the table has the highest number.
+"""
+ABOUT_PLAN = """\
+Two agents with worktrees do a plan of four steps. Steps a and b begin at the same commit, c comes after a, and the last
+one merges b and c. Each step adds a function and its test. The agents do not run the tests themselves, and complete a
+and b at the same time. The project's `conftest.py` counts each start of pytest, from the launch of the agents to the
+last verdict. A whole suite is a run that has executed all tests that passed before the plan. The tests do not sleep
+here, and there are no dependencies.
 """
 ABOUT_TURNS = f"""\
 A turn is the installed hooks UserPromptSubmit and Stop, with no change between them. The agent waits for the hooks,
@@ -74,13 +97,15 @@ without their code: those of the whole plan for a last step, and otherwise those
 """
 
 
-def make_clone(clone: Path, packages: int, tests_s: float) -> None:
+def make_clone(clone: Path, packages: int, tests_s: float, old_failures: int) -> None:
     clone.mkdir()
     (clone / ".gitignore").write_text("node_modules\n__pycache__\n")
     (clone / "conftest.py").write_text(COUNT_RUNS)
     (clone / "cart.py").write_text("def total():\n    return 0\n")
     for number in range(TEST_FILES):
         test = f"import time, cart\n\ndef test_old():\n    time.sleep({tests_s / TEST_FILES})\n"
+        if number >= TEST_FILES - old_failures:
+            test += FAILING_TEST
         (clone / f"test_{number}.py").write_text(test)
     sh(clone, "git init -qb main; git config user.name tester; git config user.email tester@example.com")
     sh(clone, "git add .; git commit -m base")
@@ -93,10 +118,10 @@ def make_clone(clone: Path, packages: int, tests_s: float) -> None:
 
 
 @contextmanager
-def open_team(packages: int = PACKAGES, tests_s: float = TESTS_S) -> Iterator[Team]:
+def open_team(packages: int = PACKAGES, tests_s: float = TESTS_S, old_failures: int = 0) -> Iterator[Team]:
     with TemporaryDirectory(prefix="postroom-") as folder:
         root = Path(folder).resolve()
-        make_clone(root / "shop", packages, tests_s)
+        make_clone(root / "shop", packages, tests_s, old_failures)
         team = Team(root / "shop", root / "data")
         del team.variables["VIRTUAL_ENV"]
         team.variables["PATH"] = f"{os.path.dirname(sys.executable)}:{team.variables['PATH']}"
@@ -114,40 +139,58 @@ def time_script(agent: Agent, script: str) -> float:
     return time.monotonic() - started
 
 
-def count_runs(team: Team) -> int:
-    return len(Path(team.variables["RUNS_FILE"]).read_text().splitlines())
+def count_runs(team: Team, event: str = "run") -> int:
+    return Path(team.variables["RUNS_FILE"]).read_text().splitlines().count(event)
 
 
-def do_todo(team: Team, agent: Agent, number: int, *, verifies: bool = False) -> tuple[float, float, int]:
-    """Return the time of the typed tests, that of the completion, and how often the completion ran tests."""
+class Completion(NamedTuple):
+    typed_tests_s: float
+    complete_s: float
+    runs: int
+
+
+def assert_verdict(work: dict, old_failures: int) -> None:
+    assert work["verdict"] == ("old_failures" if old_failures else "passed"), work
+
+
+def do_todo(team: Team, agent: Agent, number: int, old_failures: int, *, verifies: bool = False) -> Completion:
     id = team.create("Fix the total")
     agent.claim(id)
     (agent.folder / "cart.py").write_text(f"def total():\n    return {number}\n")
     with (agent.folder / "test_0.py").open("a") as file:
         file.write(f"\ndef test_new_{number}():\n    assert cart.total() >= {number}\n")
-    tests_s = time_script(agent, CHECK)
+    tests_s = time_script(agent, f"! {CHECK}" if old_failures else CHECK)
     agent.do("git commit -qam Fix")
     if verifies:
         assert "fails without the fix" in agent.verify()
     runs = count_runs(team)
     complete_s = time_script(agent, f"postroom todo complete {id}")
     work = team.show(id)["work"]
-    assert work["verdict"] == "passed", work
-    assert f"test_new_{number} fails without the fix" in work["summary"], work
-    return tests_s, complete_s, count_runs(team) - runs
+    assert_verdict(work, old_failures)
+    assert ("test_failing" if old_failures else f"test_new_{number} fails without the fix") in work["summary"], work
+    return Completion(tests_s, complete_s, count_runs(team) - runs)
+
+
+def measure_todos(rounds: int, packages: int, old_failures: int) -> list[str]:
+    """Return a row of the table."""
+    with open_team(packages, old_failures=old_failures) as team:
+        agent = team.start("ann", check=CHECK)
+        todos = [do_todo(team, agent, number, old_failures) for number in range(1, rounds + 2)]
+        verified = do_todo(team, agent, rounds + 2, old_failures, verifies=True)
+    tests_s = statistics.median(todo.typed_tests_s for todo in todos)
+    row = [f"{packages} MB", str(old_failures), f"{tests_s:.2f}"]
+    for group in (todos[:1], todos[1:], [verified]):
+        complete_s = statistics.median(todo.complete_s for todo in group)
+        row += [f"{complete_s / tests_s:.2f}", str(max(todo.runs for todo in group))]
+    return row
 
 
 def measure_complete(rounds: int) -> None:
-    rows = [["dependencies", "the tests, in s", "first todo", "later todo", "after `verify`", "runs after `verify`"]]
-    for packages in benchmark.size([0, PACKAGES], smoke=[PACKAGES]):
-        with open_team(packages) as team:
-            agent = team.start("ann", check=CHECK)
-            todos = [do_todo(team, agent, number) for number in range(1, rounds + 2)]
-            _, verified_s, runs = do_todo(team, agent, rounds + 2, verifies=True)
-        typed, (first_s, *later), _ = zip(*todos, strict=True)
-        tests_s = statistics.median(typed)
-        ratios = [f"{seconds / tests_s:.2f}" for seconds in (first_s, statistics.median(later), verified_s)]
-        rows.append([f"{packages} MB", f"{tests_s:.2f}", *ratios, str(runs)])
+    project = ["dependencies", "old failures", "the tests, in s"]
+    rows = [[*project, "first todo", "runs", "later todo", "runs", "after `verify`", "runs"]]
+    for old_failures in benchmark.size([0, 1], smoke=[1]):
+        for packages in benchmark.size([0, PACKAGES], smoke=[PACKAGES]):
+            rows.append(measure_todos(rounds, packages, old_failures))
     publish("From complete to done", f"{PROJECT}\n{ABOUT_COMPLETE.format(rounds=rounds)}", rows)
 
 
@@ -302,13 +345,44 @@ def measure_merge() -> None:
     publish("An honest merge", ABOUT_MERGE, rows)
 
 
+def do_steps(team: Team, steps: dict[Agent, str], old_failures: int) -> None:
+    """Let each agent do its step, and complete them all at once."""
+    for agent, id in steps.items():
+        agent.do(agent.claim(id)["merge_command"] or ":")
+        add_feature(agent, 1, team.show(id)["title"])
+    for agent, id in steps.items():
+        agent.begin(f"postroom todo complete {id}")
+    for agent, id in steps.items():
+        output = agent.finish()
+        assert output.code == 0, output.text
+        assert_verdict(team.show(id)["work"], old_failures)
+
+
+def count_plan_runs(old_failures: int) -> list[int]:
+    """Return the number of all runs, and that of the whole suites."""
+    with open_team(packages=0, tests_s=0, old_failures=old_failures) as team:
+        ann, bob = (team.start(name, "--worktree", check=CHECK) for name in ("ann", "bob"))
+        plan, a, b, c, last = team.plan(a=[], b=[], c=["a"], last=["b", "c"])
+        for steps in ({ann: a, bob: b}, {ann: c}, {bob: last}):
+            do_steps(team, steps, old_failures)
+        assert result_of(team, plan)["status"] == "tested"
+        return [count_runs(team), count_runs(team, "whole")]
+
+
+def measure_plan() -> None:
+    rows = [["old failures", "runs", "whole suites among them"]]
+    for old_failures in benchmark.size([0, 3], smoke=[3]):
+        rows.append([str(old_failures), *map(str, count_plan_runs(old_failures))])
+    publish("A plan of four steps", ABOUT_PLAN, rows)
+
+
 def publish(heading: str, about: str, rows: list[list[str]]) -> None:
     report.publish("done", heading, f"{about}\n{report.to_markdown(rows)}")
 
 
 def main() -> None:
     parser = benchmark.create_parser(__doc__, rounds=3)
-    benchmark.add_parts(parser, ["complete", "turns", "worktree", "claims", "merge", "chain"])
+    benchmark.add_parts(parser, ["complete", "turns", "worktree", "claims", "merge", "plan", "chain"])
     options = parser.parse_args()
     if "complete" in options.parts:
         measure_complete(options.rounds)
@@ -320,6 +394,8 @@ def main() -> None:
         measure_claims()
     if "merge" in options.parts:
         measure_merge()
+    if "plan" in options.parts:
+        measure_plan()
     if "chain" in options.parts:
         measure_chain()
 
