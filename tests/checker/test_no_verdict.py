@@ -32,10 +32,12 @@ class Checks:
         self.folder = folder
         self.data = data
         self.pause_count = 0
+        self.shown = []
         self.during_pause = lambda: None
 
     def pause(self, _, *, while_waiting):
         self.pause_count += 1
+        while_waiting()
         self.during_pause()
         yield
 
@@ -59,7 +61,7 @@ class Checks:
             at_once=1,
         )
         submission = replace(submission, wants_evidence=True)
-        result = CheckRunner(launch).run(submission, lambda: False)
+        result = CheckRunner(launch).run(submission, lambda: False, self.shown.append)
         request = CheckRequest(id="1", kind="completion", agent="ann", todo_id="td_1", title="Work", directory=None)
         return judge(submission, result, Work(agent="ann", verdict="unchecked", check=command), request)
 
@@ -98,6 +100,8 @@ def test_a_port_that_stays_held_asks_the_person_also_in_a_first_check(checks, ne
     assert judgement.is_refused
     assert "Address already in use" in judgement.question
     assert "stop whatever holds its port" in judgement.question
+    assert [progress.state for progress in checks.shown] == ["running", "paused", "running"]
+    assert "Address already in use" in checks.shown[1].describe()
 
 
 def test_a_neighbours_check_runs_during_a_pause(checks, neighbour):

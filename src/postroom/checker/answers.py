@@ -18,7 +18,7 @@ from postroom.checker.leftovers import inspect_start
 from postroom.checker.neighbours import warn_of_neighbours
 from postroom.checker.submission import Submission
 from postroom.checker.verdicts import Judgement, judge, send_back_for_merge
-from postroom.core.check_requests import CheckRequest, Start
+from postroom.core.check_requests import CheckProgress, CheckRequest, Start
 from postroom.core.repository import repository_name
 from postroom.core.work import Work
 from postroom.git.patches import MAX_SHOWN_BYTES, compare
@@ -29,6 +29,7 @@ from postroom.standalone.local_copy import read_secret_files
 from postroom.verify.environment.installed import list_ignored
 
 _EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
+_OUT_OF_DATE = "This report is out of date: it is about {revision}, and your files have changed since.\n"
 
 logger = logging.getLogger(__name__)
 
@@ -44,6 +45,7 @@ class Answers:
         self._jobs = jobs
         self._find_folder = find_folder
         self._answered: set[str] = set()
+        self._shown: dict[str, CheckProgress | None] = {}
         self.submissions: dict[str, Submission] = {}
         """By the id of each request that has no answer yet."""
 
@@ -52,6 +54,7 @@ class Answers:
         ids = {request.id for request in requests}
         self._answered &= ids
         self.submissions = {id: submission for id, submission in self.submissions.items() if id in ids}
+        self._shown = {id: progress for id, progress in self._shown.items() if id in ids}
         for request in requests:
             if request.id not in self._answered and self._try_to_answer(request):
                 self._answered.add(request.id)
@@ -101,8 +104,7 @@ class Answers:
     def _judge(self, request: CheckRequest, work: Work) -> dict[str, Any] | None:
         """Return None while the check runs."""
         launch = self._launch
-        is_new = request.id not in self.submissions
-        if is_new:
+        if request.id not in self.submissions:
             self.submissions[request.id] = self._submit(request)
         submission = self.submissions[request.id]
         work = replace(
@@ -121,14 +123,20 @@ class Answers:
             return _as_json(refusal)
         result = self._jobs.result_of(submission)
         if result is None:
-            if is_new and request.kind == "completion":  # a person may accept these files before the verdict
-                self._connection.answer(request.id, _as_json(Judgement(replace(work, verdict="checking"), "Checking")))
+            progress = self._jobs.progress_of(submission)
+            if (request.id, progress) not in self._shown.items():  # a person may accept these files before the verdict
+                answer = _as_json(Judgement(replace(work, verdict="checking"), "Checking"))
+                self._connection.answer(request.id, answer | {"progress": asdict(progress) if progress else None})
+                self._shown[request.id] = progress
             return None
 
         warnings = [warn_of_neighbours(self._connection.list_agents(), name=request.agent, root=submission.root)]
-        if result.report and not AgentFolder(submission.root).has_tree(submission.tree):
+        is_outdated = bool(result.report) and not AgentFolder(submission.root).has_tree(submission.tree)
+        if is_outdated and request.kind == "completion":
             warnings.append(_EDITED)
         judgement = judge(submission, result, replace(work, warnings=list(filter(None, warnings))), request)
+        if is_outdated:
+            judgement = judgement._replace(text=_OUT_OF_DATE.format(revision=work.revision) + judgement.text)
         git = Repository(submission.root)
         findings = [asdict(finding) for finding in judgement.findings]
         report: dict[str, Any] = {"findings": findings, "base": submission.reported_base.commit}
@@ -136,14 +144,10 @@ class Answers:
         with suppress(GitError):  # a huge diff may take too long
             diff = compare(git, submission.reported_base.commit, submission.commit, MAX_SHOWN_BYTES)
             report |= {"diff": redactor.text(diff.patch), "is_diff_cut": diff.truncated}
-        return _as_json(judgement) | {"report": report}
+        return _as_json(judgement) | {"report": report, "is_outdated": is_outdated}
 
 
 def _as_json(judgement: Judgement) -> dict[str, Any]:
-    return {
-        "work": asdict(judgement.work),
-        "text": judgement.text,
-        "is_refused": judgement.is_refused,
-        "question": judgement.question,
-        "topics": list(judgement.topics),
-    }
+    answer = judgement._asdict() | {"work": asdict(judgement.work)}
+    del answer["findings"]  # they are part of the report
+    return answer

@@ -1,14 +1,17 @@
 """Runs checks in threads, for as long as somebody wants their results."""
 
+import logging
 import threading
 from collections.abc import Callable, Collection
-from contextlib import suppress
 
 from postroom.checker.running import CheckRunner, Result
 from postroom.checker.submission import Submission
+from postroom.core.check_requests import CheckProgress
 from postroom.errors import PostroomError
 from postroom.sandbox.cleanup import GRACE_S
 from postroom.sandbox.model import Interrupted
+
+logger = logging.getLogger(__name__)
 
 
 class _Job(threading.Thread):
@@ -18,16 +21,26 @@ class _Job(threading.Thread):
         self._submission = submission
         self._on_end = on_end
         self.cancelled = threading.Event()
+        self.progress: CheckProgress | None = None
         self.result: Result | None = None
         self.error: Exception | None = None
 
     def run(self) -> None:
         try:
-            with suppress(Interrupted):
-                self.result = self._runner.run(self._submission, self.cancelled.is_set)
+            self.result = self._runner.run(self._submission, self.cancelled.is_set, self._show)
+        except Interrupted:
+            logger.info("The check of %.7s was withdrawn", self._submission.commit)
         except Exception as error:  # the agent must not wait for ever
             self.error = error
         self._on_end()
+
+    def _show(self, progress: CheckProgress) -> None:
+        """Is called again and again during a wait, which ends here if the check is withdrawn."""
+        if self.cancelled.is_set():
+            raise Interrupted("the check was withdrawn")
+        if progress != self.progress:
+            self.progress = progress
+            logger.info("The check of %.7s %s", self._submission.commit, progress.describe())
 
 
 class Jobs:
@@ -50,6 +63,9 @@ class Jobs:
         if job.error:
             raise job.error
         return job.result
+
+    def progress_of(self, submission: Submission) -> CheckProgress | None:
+        return self._jobs[submission.key].progress
 
     def keep_only(self, submissions: Collection[Submission]) -> None:
         """End the other checks, and forget their results."""

@@ -54,6 +54,7 @@ class Launch(CheckOptions):
     """Those of the settings, the variables and the command, each with its source."""
     at_once: int
     """How many checks the machine runs at a time."""
+    agent: str = ""
 
     @property
     def shown_command(self) -> str:
@@ -93,6 +94,7 @@ def start_checker(
         sandbox=replace(sandbox, command_limit_s=options.timeout_s or sandbox.command_limit_s),
         secrets=configuration.environment.secrets | find_in_command(options.command),
         at_once=(settings and settings.at_once) or max(1, (os.cpu_count() or 1) // 2),
+        agent=agent,
     )
     log = data_folder() / "checkers" / f"{agent}.log"
     log.parent.mkdir(0o700, parents=True, exist_ok=True)
@@ -117,7 +119,7 @@ def start_checker(
         if checker is None:
             raise Unavailable("the checker did not start", hint=shlex.join(["cat", str(log)]))
         _register(launch, checker.id)
-        shell.stdin.write(json.dumps(asdict(launch)) + "\n")
+        shell.stdin.write(json.dumps(asdict(launch) | {"log": str(log)}) + "\n")
     return launch
 
 

@@ -10,6 +10,7 @@ import threading
 import time
 from contextlib import suppress
 from itertools import pairwise
+from logging.handlers import RotatingFileHandler
 from pathlib import Path
 
 import psutil
@@ -32,6 +33,7 @@ from postroom.sandbox.config import SandboxConfig
 
 POLL_S = 20
 PAUSE_S = 0.5
+MAX_LOG_BYTES = 1024 * 1024
 MAX_OUTAGE_S = 600
 """How long a verdict waits for the daemon after the agent has ended."""
 
@@ -140,7 +142,7 @@ def _find_server_directory(pid: int) -> str | None:
 
 if __name__ == "__main__":
     values = read_request()
-    handler = logging.StreamHandler()
+    handler = RotatingFileHandler(values.pop("log"), maxBytes=MAX_LOG_BYTES, backupCount=1, encoding="utf-8")
     handler.setFormatter(RedactingFormatter(values["secrets"]))
-    logging.basicConfig(handlers=[handler])
+    logging.basicConfig(handlers=[handler], level=logging.INFO)
     Checker(Launch(**values | {"sandbox": SandboxConfig(**values["sandbox"])})).run()

@@ -1,6 +1,7 @@
 """Run the user's command on a submission, as `postroom verify --local` would."""
 
 import errno
+import logging
 import os
 import time
 from collections.abc import Callable
@@ -11,14 +12,14 @@ from postroom.checker.launch import Launch
 from postroom.checker.pauses import PAUSES_S, pause_repeatedly
 from postroom.checker.submission import Submission
 from postroom.checker.track_record import TrackRecord
-from postroom.core.check_requests import MARKER
+from postroom.core.check_requests import MARKER, CheckProgress
 from postroom.core.work import SuiteCounts
 from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
 from postroom.sandbox.cleanup import Marker
-from postroom.sandbox.model import CommandResult, Interrupted
+from postroom.sandbox.model import CommandResult
 from postroom.standalone.local_copy import LocalCopy
-from postroom.standalone.local_folder import lock_local_folder, take_turn_to_test
+from postroom.standalone.local_folder import OnProgress, lock_local_folder, take_turn_to_test
 from postroom.verify.causes import find_cause
 from postroom.verify.change_check import ChangeToCheck, check_change
 from postroom.verify.earlier.work import Loss
@@ -29,10 +30,13 @@ from postroom.verify.outcome import Cause, Outcome
 from postroom.verify.recipes.project import Project
 from postroom.verify.recipes.recipe import Recipe
 from postroom.verify.reporting.report import ChangeReport
+from postroom.verify.runs import REASONS, Tree
 
 REUSE_S = 600
 """How long a result serves for the same files and packages. The tests may also depend on services."""
 _PORT_IS_HELD = os.strerror(errno.EADDRINUSE).lower()
+
+logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -87,18 +91,16 @@ class CheckRunner:
         )
         self._longest_pass_s: float | None = None
         self._last_pass: _Run | None = None
+        self._tree = Tree.CHANGE
 
-    def run(self, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
+    def run(self, submission: Submission, is_cancelled: Callable[[], bool], show: OnProgress) -> Result:
         """Return the result, or raise Interrupted. No lock is held during a pause, so other agents' checks go on."""
-
-        def require_wanted() -> None:
-            if is_cancelled():
-                raise Interrupted("the check was withdrawn")
-
-        result = self._run_once(submission, is_cancelled, require_wanted)
+        result = self._run_once(submission, is_cancelled, show)
         if result.may_be_temporary:
-            for _ in pause_repeatedly(PAUSES_S, while_waiting=require_wanted):
-                result = self._run_once(submission, is_cancelled, require_wanted)
+            cause = result.obstacle or _PORT_IS_HELD
+            paused = CheckProgress(state="paused", ends_at=time.time() + sum(PAUSES_S), cause=cause)
+            for _ in pause_repeatedly(PAUSES_S, while_waiting=lambda: show(paused)):
+                result = self._run_once(submission, is_cancelled, show)
                 if not result.may_be_temporary:
                     break
         self._remember(result)
@@ -114,18 +116,22 @@ class CheckRunner:
             sources = find_sources([file.path for file in result.report.lines])
             self._record.add_verdict(is_about_code=bool(sources))
 
-    def _run_once(
-        self, submission: Submission, is_cancelled: Callable[[], bool], require_wanted: Callable[[], None]
-    ) -> Result:
+    def _run_once(self, submission: Submission, is_cancelled: Callable[[], bool], show: OnProgress) -> Result:
+        launch = self._launch
         root = submission.root
-        with lock_local_folder(Path(self._launch.sandbox.data), root, while_waiting=require_wanted) as folder:
+        with lock_local_folder(Path(launch.sandbox.data), root, while_waiting=show) as folder:
             if self._last_pass and self._last_pass.serves(submission, folder):
+                logger.info("The check of %.7s reuses an earlier pass of the same files", submission.commit)
                 return self._last_pass.result
-            with take_turn_to_test(folder, root, at_once=self._launch.at_once, while_waiting=require_wanted):
+            with take_turn_to_test(folder, root, while_waiting=show, at_once=launch.at_once, agent=launch.agent) as say:
+                ends_at = self._record.estimate_end()
+                say(ends_at)
+                show(CheckProgress(state="running", ends_at=ends_at))
                 return self._check_in(folder, submission, is_cancelled)
 
     def _check_in(self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
         """Check the files as a clone would have them. If that fails, the work may depend on its ignored files."""
+        started_at = time.monotonic()
         run = self._check_copy(folder, submission, is_cancelled, omit=submission.new_ignored)
         if submission.new_ignored and run.result.outcome is not Outcome.PASSED:
             without = run.result
@@ -134,6 +140,8 @@ class CheckRunner:
                 run = replace(run, result=replace(run.result, needs_ignored=True))
         if run.result.outcome and run.result.outcome.is_accepted and not run.result.may_be_temporary:
             self._last_pass = run
+        if run.result.outcome not in (None, Outcome.NO_VERDICT):
+            self._record.add_duration(time.monotonic() - started_at)
         return run.result
 
     def _check_copy(
@@ -153,7 +161,7 @@ class CheckRunner:
         launch = self._launch
         tests = Project.read(copy.source, submission.base.commit).tests
         project = Project(check=launch.command, directory=launch.subfolder, tests=tests)
-        verifier = copy.build_verifier(Recipe.of(project), launch.sandbox, launch.secrets)
+        verifier = copy.build_verifier(Recipe.of(project), launch.sandbox, launch.secrets, self._log_run)
         shell = replace(
             verifier.shell,
             marker=Marker(MARKER, launch.id),
@@ -163,6 +171,12 @@ class CheckRunner:
         if self._longest_pass_s is not None and not launch.timeout_s:
             limit_s = hang_limit_s(self._longest_pass_s, may_build_more=True)
         return replace(verifier, shell=shell, check_limit_s=limit_s)
+
+    def _log_run(self, kind: str, text: str) -> None:
+        if kind == "step":
+            self._tree = next((tree for tree in Tree if text.startswith(f"check on {tree}: ")), Tree.CHANGE)
+        elif kind == "result":
+            logger.info("Ran %s, %s: %s", self._tree, REASONS[self._tree], text)
 
     def _check(self, verifier: Verifier, submission: Submission) -> Result:
         change = ChangeToCheck(submission.commit, submission.base)

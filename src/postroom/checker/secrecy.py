@@ -21,9 +21,11 @@ _IDENTIFIERS = {
     "directory",
     "dropped",
     "head",
+    "holder",
     "kind",
     "repository",
     "stash",
+    "state",
     "subfolder",
     "todo_id",
     "topics",
@@ -48,7 +50,7 @@ class RedactingFormatter(logging.Formatter):
     """Formats log records, with their tracebacks, without secrets."""
 
     def __init__(self, secrets: Mapping[str, str]) -> None:
-        super().__init__()
+        super().__init__("%(asctime)s %(message)s")
         self._redactor = Redactor(secrets)
 
     def format(self, record: logging.LogRecord) -> str:

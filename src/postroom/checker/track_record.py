@@ -1,6 +1,8 @@
 """What the checkers of a repository have learned about a command. It is kept in the data folder, and outlasts them."""
 
 import re
+import time
+from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.repository import repository_name
@@ -8,17 +10,28 @@ from postroom.verify.results import digest
 
 
 class TrackRecord:
-    """Adds two facts to `verify.history`, which knows on which commits the command has given a verdict."""
+    """Adds three facts to `verify.history`, which knows on which commits the command has given a verdict."""
 
     def __init__(self, data: Path, root: Path, *, subfolder: str, command: str) -> None:
         folder = data / "checkers" / "commands" / digest(repository_name(root), subfolder, command)[:16]
         self._waited_in_vain = folder / "obstacles"
         self._saw_code = folder / "saw-code"
+        self._duration = folder / "duration"
 
     @property
     def has_seen_code(self) -> bool:
         """Whether it has ever judged source code. A command that tests nothing also passes on a changed document."""
         return self._saw_code.exists()
+
+    def estimate_end(self) -> float | None:
+        """Return when a check that begins now would end, if it takes as long as the last one with a verdict."""
+        with suppress(FileNotFoundError, ValueError):
+            return time.time() + float(self._duration.read_text())
+        return None
+
+    def add_duration(self, seconds: float) -> None:
+        _create(self._duration)
+        self._duration.write_text(str(seconds))
 
     def has_waited_in_vain(self, obstacle: str) -> bool:
         """Return whether pauses have not helped against this obstacle, and there has been no verdict since.

@@ -37,7 +37,8 @@ def draw_agents(agents: list[Any], runners: list[Any]) -> str:
     names = {each["name"] for each in runners}
     shown = [each | {"alive": True} if each["name"] in names else each for each in agents]
     columns = [*AGENTS, CHECK] if any(each.get("check") for each in agents) else AGENTS
-    return output.draw(shown, columns) if agents else "No agent yet. Start one: postroom run -- claude"
+    table = output.draw(shown, columns) if agents else "No agent yet. Start one: postroom run -- claude"
+    return "\n".join([table, *(output.clean(text) for agent in agents for text in agent.get("check_progress", ()))])
 
 
 def _describe_place(agent: dict[str, Any]) -> str:

@@ -1,5 +1,6 @@
 """What the daemon asks of a checker, the process that `postroom run --check` leaves. None of it is a command."""
 
+import time
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -9,6 +10,15 @@ Kind = Literal["start", "completion", "verify"]
 """Record the files at a claim, judge a proposed completion, or report on the files for the `verify` tool."""
 MARKER = "POSTROOM_CHECKER"
 """The variable in which the processes of a check have their checker's id."""
+Activity = Literal["running", "behind_agent", "behind_local", "behind_other", "behind_limit", "paused"]
+_ACTIVITIES: dict[Activity, str] = {
+    "running": "runs ({estimate})",
+    "behind_agent": "waits for {holder}'s check ({estimate})",
+    "behind_local": "waits for a `postroom verify --local` ({estimate})",
+    "behind_other": "waits for another check of this repository ({estimate})",
+    "behind_limit": "waits, since the machine runs as many checks as it may ({estimate})",
+    "paused": "has no verdict, and is repeated after pauses ({estimate}): {cause}",
+}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -121,3 +131,24 @@ class Duties:
     """How many turns the agent has begun, if they are checked."""
     is_in_turn: bool
     holds_todo: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckProgress:
+    """Whether a check runs or waits, as its checker has last observed. The estimate counts down by itself."""
+
+    state: Activity
+    ends_at: float | None = None
+    """When the check, the wait or the pauses are expected to end, in seconds since 1970."""
+    holder: str = ""
+    cause: str = ""
+
+    def describe(self) -> str:
+        """Return the rest of a sentence that begins with "The check"."""
+        if self.ends_at is None:
+            estimate = "no estimate"
+        elif (left_s := self.ends_at - time.time()) < 1:
+            estimate = "taking longer than expected"
+        else:
+            estimate = f"about {left_s:.0f} s left" if left_s < 120 else f"about {left_s / 60:.0f} min left"
+        return _ACTIVITIES[self.state].format(holder=self.holder, cause=self.cause, estimate=estimate)

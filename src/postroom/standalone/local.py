@@ -48,7 +48,7 @@ class LocalCheck:
 
     def run(self) -> ChangeReport:
         """Return the report, or raise CannotCheck or OSError."""
-        say_once = cache(lambda: self.dialog.say("Waiting for another check of this repository."))
+        say_once = cache(lambda wait: self.dialog.say(f"This check {wait.describe()}."))
         data = Path(self.configuration.sandbox.data)
         with (
             lock_local_folder(data, self.clone.folder, while_waiting=say_once) as folder,

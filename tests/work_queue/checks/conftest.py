@@ -63,6 +63,12 @@ class CheckedAgent:
         await self.call_as_checker("PUT", f"/answers/{request['id']}", answer)
         return request
 
+    async def show(self, **progress):
+        """Report that the newest request runs or waits."""
+        request = await self.next_request()
+        answer = {"work": {"agent": self.name, "verdict": "checking"}, "text": "Checking", "progress": progress}
+        await self.call_as_checker("PUT", f"/answers/{request['id']}", answer)
+
     async def finish(self, todo, verdict="passed", **work):
         await self.propose(await self.claim(todo))
         await self.answer(verdict, **work)

@@ -63,9 +63,10 @@ async def test_a_late_report_is_mailed(ann, monkeypatch):
     monkeypatch.setattr("postroom.queue.checks.service.WAIT_S", 0)
     result = await tool_result(ann.client, "verify")
     assert "its report comes as a message" in result["content"][0]["text"]
-    await ann.answer("passed")
+    await ann.answer("passed", branch="tax")
     assert await ann.mail(after_s=4) == [
-        "The report that you asked for is ready. Go on with your work.\nIt has passed."
+        "Your report is about tax at aaaaaaaaaaaa. Later changes make it out of date. Go on with your work.\n"
+        "It has passed."
     ]
 
 

@@ -1,3 +1,5 @@
+import pytest
+
 from engines import on_sqlite
 from server.pages.support import press, read, read_text
 from work_queue.checks.conftest import REPORT
@@ -17,6 +19,22 @@ async def test_a_todos_page_has_the_report_and_the_diff_as_text(ann, person, bro
 
     await press(browser, f"/todos/{todo.id}", accept=todo.id)
     assert "Completed by hand, 2 warnings: admin accepted it" in await read_text(browser, f"/todos/{todo.id}")
+
+
+async def test_the_overview_and_the_timeline_say_what_a_check_waits_for(ann, person, browser):
+    todo = await ann.claim(await person.create("inbox", "X"))
+    await ann.propose(todo)
+    await ann.show(state="paused", cause="<b>no port</b>")
+    for path in ("/", f"/todos/{todo.id}"):
+        assert "is repeated after pauses (no estimate): &lt;b&gt;no port" in await read(browser, path)
+
+
+@pytest.mark.parametrize(("warnings", "icon"), [([], "unchecked"), (["Deletes a test"], "failed")])
+async def test_old_failures_alone_get_no_warning_triangle(ann, person, browser, warnings, icon):
+    plan = await person.create_plan("P", {"A": {"title": "A", "queue": "inbox"}})
+    await ann.finish(plan.steps[0].id, "old_failures", warnings=warnings, tests={"has_old_failures": True})
+    page = await read(browser, f"/plans/{plan.id}")
+    assert f'<svg class="{icon}"' in page.partition('id="node-')[2].partition("</a>")[0]
 
 
 async def test_only_a_checked_step_is_green_in_the_graph(ann, person, browser):

@@ -127,6 +127,8 @@ class AgentView(Agent):
     """What it waits for: `its check`, `its steps`, or `a reply from NAME`."""
     check: str | None = None
     """The command with which its completions are checked."""
+    check_progress: list[str] = field(default_factory=list)
+    """A sentence for each of its checks that runs or waits."""
     work: Work | None = None
     """Its last completion that was checked."""
     branch: str | None = None

@@ -250,6 +250,7 @@ class Agents:
         running = {name for id, name, is_idle in await self.store.processes() if not _has_ended(id, is_idle)}
         for agent in agents:
             agent.is_running = agent.name in running
+            agent.check_progress = await self.store.describe_checks(caller, agent.name) if agent.check else []
             if agent.name in awaited:
                 agent.awaits = f"a reply from {awaited[agent.name]}"
             topics = {"channel": agent.channels, "repository": agent.repositories, "queue": agent.queues}

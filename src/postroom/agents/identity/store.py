@@ -1,9 +1,12 @@
 """The statements of `agents.sql` as methods: plain values in, models out."""
 
+import json
 from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 from postroom.agents.identity.model import NOWHERE, Address, Agent, AgentView, Origin, ReplyWait, local_reach
+from postroom.core.auth.model import Caller
+from postroom.core.check_requests import CheckProgress
 from postroom.core.db import Database, Row, Transaction
 from postroom.core.ids import new_id
 from postroom.core.work import Work
@@ -36,6 +39,18 @@ class AgentStore:
                 agent.work = Work.load(work)
             agents.append(agent)
         return agents
+
+    async def describe_checks(self, caller: Caller, agent: str | None, todo_id: str | None = None) -> list[str]:
+        """Return a sentence for each check of an agent that runs or waits, as far as the caller may know of it."""
+        sentences = []
+        for kind, checked_id, queue, stored in await self.db.run("checks.progress", agent=agent):
+            progress = CheckProgress(**json.loads(stored))
+            if progress.holder and caller.queues is not None:  # the holder may work for another queue
+                progress = CheckProgress(state="behind_other")
+            is_visible = caller.may_use(queue) if queue else caller.queues is None or caller.name == agent
+            if is_visible and todo_id in (None, checked_id):
+                sentences.append(f"{agent}'s {'`verify`' if kind == 'verify' else 'check'} {progress.describe()}.")
+        return sentences
 
     async def by_ids(self, ids: Collection[str]) -> dict[str, Agent]:
         """Return the agents that are known by these ids."""

@@ -26,6 +26,7 @@ from postroom.sandbox.cleanup import Marker, end_processes
 
 MAX_REFUSALS = 3
 MAX_TURN_MAILS = 3
+_REPORT_IS_READY = "Your report is about {revision}. Later changes make it out of date. Go on with your work."
 _CHOICE = "Answer to give the todo back to an agent, or complete it by hand: postroom todo accept {id}"
 
 
@@ -93,6 +94,9 @@ class Checkers:
         checker = await self._get(caller, id)
         if answer.work.verdict == "checking":
             await self._db.transaction(lambda tx: _show_submitted(tx, checker, check_id, answer.work))
+            progress = json.dumps(asdict(answer.progress)) if answer.progress else None
+            await self._db.run("checks.set_progress", id=check_id, checker_id=id, progress=progress)
+            self._db.signals.publish([Change(f"check:{check_id}")])
         elif _is_checkers_failure(answer):
             await self._apply(checker, check_id, _ask_about_failure(answer))
         else:
@@ -281,7 +285,9 @@ async def _mail_answers(tx: Transaction) -> list[Change]:
             continue
         if check.kind == "completion":
             text = f"Your work on {check.todo_id} was sent back; {FIX_AND_REPEAT}.\n{answer.text}"
-        else:
-            text = f"The report that you asked for is ready. Go on with your work.\n{answer.text}"
+        elif answer.is_outdated:
+            text = answer.text
+        else:  # the message may wait for the end of a turn in which the agent edits more
+            text = f"{_REPORT_IS_READY.format(revision=answer.work.revision)}\n{answer.text}"
         changes += await MessageStore(tx).send(notice_for(check.agent, text, check.todo_id))
     return changes

@@ -141,10 +141,11 @@ insert into checks (id, checker_id, agent, kind, todo_id, lease_id, directory, a
 values (:id, :checker_id, :agent, :kind, :todo_id, :lease_id, :directory, {now} + :wait_ms);
 
 -- name: supersede
--- A new request replaces the agent's report, and its earlier completion of the same todo.
+-- A request for a check replaces the agent's report, and a completion the earlier one of its todo. If the files are the
+-- same, the checker keeps its run.
 delete from checks
 where agent = :agent and awaited_until is not null
-  and (kind = 'verify' or (kind = :kind and todo_id = :todo_id and answer is null));
+  and ((kind = 'verify' and :kind <> 'start') or (kind = :kind and todo_id = :todo_id and answer is null));
 
 -- name: get
 select {checks.columns} from checks
@@ -153,6 +154,15 @@ where id = :id;
 -- name: open
 select {checks.columns} from checks
 where checker_id = :id and awaited_until is not null and answer is null and {checks.has_lease}
+order by id;
+
+-- name: set_progress
+update checks set progress = :progress
+where id = :id and checker_id = :checker_id and answer is null;
+
+-- name: progress
+select kind, todo_id, (select queue from todos where todos.id = todo_id), progress from checks
+where agent = :agent and awaited_until is not null and answer is null and progress is not null and {checks.has_lease}
 order by id;
 
 -- name: last_completion

@@ -5,7 +5,7 @@ from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
-from postroom.core.check_requests import Kind
+from postroom.core.check_requests import CheckProgress, Kind
 from postroom.core.fields import Id, Input, Note
 from postroom.core.work import Work
 from postroom.verify.evidence.model import Finding
@@ -48,7 +48,7 @@ class WorkReport(Input):
 
 
 class Answer(Input):
-    """A checker's verdict. With `checking`, it only names the files, and the verdict follows."""
+    """A checker's verdict. With `checking`, it only names the files and the progress, and the verdict follows."""
 
     work: Work
     text: Annotated[Note, Field(description="What the agent is told.")]
@@ -58,6 +58,8 @@ class Answer(Input):
         default_factory=list
     )
     report: WorkReport | None = None
+    progress: CheckProgress | None = None
+    is_outdated: Annotated[bool, Field(description="The files have changed since, and the text says so.")] = False
 
     @property
     def has_findings(self) -> bool:

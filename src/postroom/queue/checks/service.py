@@ -5,6 +5,7 @@ from dataclasses import asdict, replace
 
 from pydantic_core import to_json
 
+from postroom.agents.identity.store import AgentStore
 from postroom.agents.messages.model import NewMessage
 from postroom.agents.messages.store import MessageStore
 from postroom.core.auth.model import Caller
@@ -12,7 +13,7 @@ from postroom.core.db import Change, Transaction
 from postroom.core.work import Checkout, Work
 from postroom.errors import CheckFailed, Conflict, Forbidden
 from postroom.queue.checks.model import Answer, Check, Checker, WorkReport
-from postroom.queue.checks.store import CheckStore, read_start
+from postroom.queue.checks.store import GRACE_S, CheckStore, read_start
 from postroom.queue.todos.access import describe_state
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.model import Todo
@@ -24,8 +25,6 @@ from postroom.queue.todos.transitions import TodoTransaction
 
 WAIT_S = 50.0
 """Several agent programs give up on a tool after a minute."""
-GRACE_S = 3.0
-"""How long an answer waits for the caller's next request, before it is mailed."""
 START_WAIT_S = 15.0
 """How long a claim waits until its checker has recorded the files."""
 FIX_AND_REPEAT = "the todo is still yours: fix this, and complete it again"
@@ -66,7 +65,10 @@ class Checks:
             if check.agent == caller.name:
                 answer = await self._collect(check.id, wait_s)
         todo = await self._todos.get(caller, todo.id)
-        if todo.state == "done" or todo.is_checking:
+        if todo.work and todo.is_checking:
+            progress = await AgentStore(self._db).describe_checks(caller, todo.owner, todo.id)
+            return replace(todo, work=replace(todo.work, summary=" ".join(progress)))
+        if todo.state == "done":
             return todo
         if answer and todo.state == "claimed":
             raise CheckFailed(answer.text, hint=FIX_AND_REPEAT)
@@ -83,23 +85,15 @@ class Checks:
         todo_id, lease_id, is_trusted = claims[0] if claims else (None, None, True)
         if not is_trusted:
             return f"The todo {todo_id} is not checked, since {_UNAPPROVED}."
-
-        async def request(tx: Transaction) -> str:
-            return await CheckStore(tx).add(
-                checker,
-                "verify",
-                todo_id=todo_id,
-                lease_id=lease_id,
-                directory=caller.checkout.directory if caller.checkout else None,
-                wait_s=GRACE_S,
-            )
-
-        id = await self._db.transaction(request)
+        request = {"todo_id": todo_id, "lease_id": lease_id, "directory": (caller.checkout or Checkout()).directory}
+        id = await self._db.transaction(lambda tx: CheckStore(tx).add(checker, "verify", **request))
         self._db.signals.publish([Change(f"checker:{checker.id}")])
         answer = await self._collect(id, WAIT_S)
         if answer:
             return answer.text
-        return _STILL_RUNNING if await self._store.find("get", id=id) else "The check was withdrawn."
+        if not await self._store.find("get", id=id):
+            return "The check was withdrawn."
+        return " ".join([_STILL_RUNNING, *await AgentStore(self._db).describe_checks(caller, caller.name)])
 
     async def accept(self, caller: Caller, id: str) -> Todo:
         """Complete a todo with its agent's last proposal, whatever the check says."""
@@ -192,12 +186,7 @@ class Checks:
             await TodoStore(tx).heartbeat([Lease(id=outcome.id, lease_id=outcome.lease_id)])
             await Proposals(tx).add(outcome)
             await CheckStore(tx).add(
-                checker,
-                "completion",
-                todo_id=outcome.id,
-                lease_id=outcome.lease_id,
-                directory=checkout.directory,
-                wait_s=GRACE_S,
+                checker, "completion", todo_id=outcome.id, lease_id=outcome.lease_id, directory=checkout.directory
             )
             [(_, queue, *_)] = await tx.run(
                 "checks.set_work", id=outcome.id, lease_id=outcome.lease_id, work=work.dump()

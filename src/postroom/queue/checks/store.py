@@ -12,6 +12,8 @@ from postroom.queue.todos.proposals import Proposals
 
 SILENT_MS = 120_000
 """A checker that has not called for this long counts as dead."""
+GRACE_S = 3.0
+"""How long an answer waits for the caller's next request, before it is mailed."""
 MAX_RESULT = 2000
 _START = TypeAdapter(Start)
 
@@ -37,7 +39,7 @@ class CheckStore:
         *,
         todo_id: str | None,
         lease_id: str | None,
-        wait_s: float,
+        wait_s: float = GRACE_S,
         directory: str | None = None,
     ) -> str:
         """Store a request, and return its id."""

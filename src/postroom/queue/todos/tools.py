@@ -44,8 +44,9 @@ async def _finish(todos: Todos, caller: Caller, outcome: Outcome) -> CallToolRes
     todo = await todos.leases.finish_one(caller, outcome)
     if outcome.outcome == "done" and todo.state != "done" and not caller.run and todos.await_verdict:
         todo = await todos.await_verdict(caller, todo.id)
-        if todo.is_checking:
-            return answer(Proposed(id=todo.id, state=todo.state, proposed="done", notice=STILL_CHECKING))
+        if todo.work and todo.is_checking:
+            notice = f"{STILL_CHECKING} {todo.work.summary}".strip()
+            return answer(Proposed(id=todo.id, state=todo.state, proposed="done", notice=notice))
     if not caller.run:
         return answer(todo)
     notice = "Recorded. End your turn now with a short summary. The todo stays claimed until your work is saved"

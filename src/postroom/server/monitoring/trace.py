@@ -97,6 +97,8 @@ class Tracer:
         for run in await self.runners.list_runs(todo_id=todo.id):
             facts = f"branch {run.branch}" if run.branch else "", f"session {run.session}" if run.session else ""
             steps.append(Step(run.started_at, "ran", run.id, run.agent, ", ".join(filter(None, facts))))
+        for text in await self.messages.agents.store.describe_checks(caller, todo.owner, todo.id):
+            steps.append(Step(await self._now(), "checking", todo.id, todo.owner, text))
         match todo:
             case Todo(state="done", completed_at=int(at)):
                 steps.append(Step(at, "done", todo.id, todo.owner))

@@ -73,7 +73,7 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
     moments: list[Moment] = []
     claims, attempt = sum(step.what == "claimed" for step in steps), 1
     for step in steps:
-        if step.what in ("dead", "ran"):  # the same moments as those of the last failure and of the claim
+        if step.what in ("dead", "ran", "checking"):  # the same moments as the last failure, the claim, and "due"
             continue
         text, _, log = step.text.partition("\n")
         moment = Moment(step.at, *WORDS[step.what], text, log)
@@ -103,7 +103,10 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
                 moment.text, moment.log = summary if isinstance(summary, str) else "", ""
             case "due":
                 text = f"The lease ends at {clock(step.at)}, unless {moment.who} renews it."
-                moment = Moment(now, "running", moment.who, "works on it", text)
+                checks = "\n".join(other.text for other in steps if other.what == "checking")
+                moment = Moment(
+                    now, "running", moment.who, "awaits a check" if checks else "works on it", checks or text
+                )
         moments.append(moment)
     if todo.shown == "dead":
         last = [moment for moment in moments if moment.icon == "failed"][-1]

@@ -49,7 +49,7 @@ HEADERS = {
     "x-content-type-options": "nosniff",
     "cache-control": "no-store",
 }
-CHANGES = ("queue", "todos", "agent", "message", "runner", "schedule")
+CHANGES = ("queue", "todos", "agent", "message", "runner", "schedule", "check")
 """The kinds of topics whose changes pages show."""
 REFRESH_S = 30
 """How often a page is refreshed if nothing happens, since it shows how long things take."""
