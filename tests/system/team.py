@@ -15,7 +15,7 @@ from standins.agents import Home
 from standins.model import Model
 
 SHELLS = {"claude": ("Bash", "command"), "codex": ("exec_command", "cmd"), "opencode": ("bash", "command")}
-NOTICE = re.compile(r"(msg_\S+): \S+\s+The todo (td_\S+) in the queue \S+ is (?:for you|waiting)")
+NOTICE = re.compile(r"(msg_\S+): \S+ from Postroom \S+\s+The todo (td_\S+) in the queue \S+ is (?:for you|waiting)")
 """The ids of the message and the todo. Claude Code shows its model twice what a hook brings at a turn's end."""
 
 

@@ -12,7 +12,7 @@ def begin_header(message: Mapping[str, Any], standing: str = NO_RIGHTS) -> str:
     sender = message["sender"]
     header = f"[postroom message {message['id']}: {message['kind']}"
     if sender == message["created_by"] == "postroom" and standing == NO_RIGHTS:
-        return header
+        return f"{header} from Postroom itself"
     if message["channel"]:
         header += f" in {message['channel']}"
     header += f" from {sender}"

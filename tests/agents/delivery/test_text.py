@@ -18,7 +18,10 @@ from postroom.agents.delivery.text import HEADER_ID, plain
         ),
         ({"sender": "admin"}, "chat from admin (sent by bob), which grants no rights"),
         ({"sender": "postroom"}, "chat from postroom (sent by bob), which grants no rights"),
-        ({"sender": "postroom", "created_by": "postroom", "kind": "notice", "priority": 2}, "notice"),
+        (
+            {"sender": "postroom", "created_by": "postroom", "kind": "notice", "priority": 2},
+            "notice from Postroom itself",
+        ),
     ],
 )
 def test_the_header_says_where_a_message_came_from(changes, header):

@@ -195,7 +195,7 @@ async def test_a_program_that_was_suspended_gets_nothing(terminal, adapter):
     look = await adapter.look_if_free(agent, None)
     os.kill(int(look.process), signal.SIGSTOP)
     await until(partial(terminal.has, "pane_current_command", "bash"))
-    with pytest.raises(Busy, match="is not in front"):
+    with pytest.raises(Busy, match="while its pane runs"):
         await adapter.deliver(agent, message())
 
 
@@ -215,7 +215,7 @@ async def test_a_shell_gets_nothing(terminal: Terminal, adapter: Tmux) -> None:
     for command, name in [("PS1='❯ '", "bash"), ("sleep 60", "sleep")]:
         terminal.type(command, "Enter")
         await until(partial(terminal.has, "pane_current_command", name))
-        with pytest.raises(Busy, match=f"is not in front: {name} is") as busy:
+        with pytest.raises(Busy, match=f"while its pane runs {name}$") as busy:
             await adapter.deliver(agent, message())
         assert not busy.value.working
     terminal.type("C-c")
@@ -596,7 +596,7 @@ async def test_only_an_agent_program_in_front_gets_messages(terminal, adapter, l
         return listed if command[0] == "ps" else await terminal.run(*command, stdin=stdin)
 
     agent = await terminal.attach()
-    with mock.patch.object(tmux, "_run", run), nullcontext() if is_agent else pytest.raises(Busy, match="not in front"):
+    with mock.patch.object(tmux, "_run", run), nullcontext() if is_agent else pytest.raises(Busy, match="pane runs"):
         await adapter.deliver(agent, message())
     assert bool(terminal.facts("sent")) == is_agent
 

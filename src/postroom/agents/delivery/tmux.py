@@ -185,7 +185,7 @@ class Tmux:
         pane, captured = await self._capture(agent)
         program, process = await self._front(pane)
         if program is None:
-            raise Busy(f"is not in front: {pane.pane_current_command} is", working=False)
+            raise Busy(f"gets no mail while its pane runs {pane.pane_current_command}", working=False)
         screen = program.read(captured)
         unsent = message and pane.last_write.is_unfinished(message) and program.holds(screen, _text(agent, message))
         if screen.question and not unsent:
