@@ -23,3 +23,14 @@ async def test_the_default_branch_of_a_workspace_is_the_base(rig):
     assert run.summary == "origin/master"
     assert run.other_branches == []
     assert git(rig.shop, "branch", "--remotes") == ""
+
+
+async def test_a_task_shows_neither_null_nor_text_as_json(rig):
+    await rig.configure("true")
+    steps = [await rig.boss.create("others", title) for title in ("Text", "Nothing")]
+    for step, result in zip(steps, ["One\nTwo", None], strict=True):
+        await rig.boss.complete(await rig.boss.claim(step), result=result)
+    await rig.finish(await rig.create(after=[step.id for step in steps]))
+    [prompt] = rig.prompts
+    assert "done): One\n  Two\n" in prompt
+    assert "null" not in prompt

@@ -238,6 +238,13 @@ async def test_long_lists_have_pages(anna: Client, browser: httpx2.AsyncClient, 
 
 
 @on_sqlite
+@pytest.mark.parametrize("length", [0, 300_000])
+async def test_a_payload_that_is_text_is_shown_as_text(anna: Client, browser: httpx2.AsyncClient, length: int) -> None:
+    todo = await anna.create("builds", "Build", payload=f"One\n<b>Two{'.' * length}")
+    assert '<p class="text">One\n&lt;b&gt;Two' in (await browser.get(f"/todos/{todo['id']}")).text
+
+
+@on_sqlite
 async def test_text_of_others_stays_text(anna: Client, browser: httpx2.AsyncClient) -> None:
     todo = await anna.create("builds", EVIL.replace("\x1b", ""), payload={EVIL: [EVIL, {"a": EVIL}]})
     assert (await browser.get(f"/todos/{todo['id']}/payload.json")).json() == todo["payload"]

@@ -90,7 +90,7 @@ def write_prompt(
         payload = json.loads(todo.payload or "null")
         if (start.task or start.context) and isinstance(payload, dict):
             payload["context"] = task
-        task = to_json(payload)
+        task = "" if payload is None else to_json(payload)
     return PROMPT.format(
         todo=todo,
         task_follows=TASK_FOLLOWS,
@@ -151,7 +151,10 @@ def _describe_images(images: Sequence[Attachment], folder: Path) -> str:
 def _describe_predecessors(todo: Todo) -> str:
     lines = []
     for predecessor in todo.without_untrusted_text().after[:MAX_PREDECESSORS]:
-        quote = (predecessor.note if predecessor.standing == "failed" else predecessor.result) or "null"
+        quote = predecessor.note if predecessor.standing == "failed" else json.loads(predecessor.result or "null")
+        if not isinstance(quote, str):
+            quote = "no result" if quote is None else predecessor.result or ""
+        quote = quote.replace("\n", "\n  ")
         if len(quote) > MAX_QUOTE:
             quote = f"{quote[:MAX_QUOTE]} …"
         elif predecessor.result_omitted:

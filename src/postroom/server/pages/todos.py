@@ -76,6 +76,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
         moments[0].title, moments[0].more = "Result of the current rules", rules
     runs = await services.runners.list_runs(todo.id)
     payload = todo.payload or "null"
+    text = from_json(payload) if payload.startswith('"') else payload
     return await view.show(
         "todo.html",
         todo.title,
@@ -86,7 +87,7 @@ async def show_todo(view: Visit, id: Id) -> Response:
         story=trace.story,
         moments=fold(moments),
         alike=await services.search.count_alike(todo) if todo.shown == "dead" else 0,
-        payload=from_json(payload) if len(payload) <= MAX_SHOWN_JSON else f"{payload[:MAX_SHOWN_JSON]} …",
+        payload=from_json(payload) if len(payload) <= MAX_SHOWN_JSON else f"{text[:MAX_SHOWN_JSON]} …",
         is_shortened=len(payload) > MAX_SHOWN_JSON,
         size=len(payload.encode()),
         result=_beyond_summary(from_json(todo.result or "null")),
