@@ -32,12 +32,12 @@ PLAN = [
 
 def work(todo):
     title = todo["title"]
-    command = f"mkdir -p steps && echo {todo['owner']} > steps/{title}"
-    if title == "question" and not todo["questions"]:
+    command = f"mkdir -p steps && echo {todo['id']} > steps/{title}"
+    if title == "question" and "questions" not in todo:
         return [("ask", {"question": "Which name?"})]
-    if title == "failure" and not todo["attempts"]:
+    if title == "failure" and "attempts" not in todo:
         return [("fail", {"note": "The network was down."})]
-    if title.startswith("killed") and not todo["attempts"]:
+    if title.startswith("killed") and "attempts" not in todo:
         command = f"touch {title}; until test -e {title}.over; do sleep 0.1; done; {command}"
     if title == "commit":
         command += " && git add steps && git -c user.name=lead -c user.email=lead@example.com commit -qm Steps"

@@ -2,34 +2,32 @@
 
 from typing import Annotated, Any
 
-from mcp.server.mcpserver import Context
 from mcp_types import CallToolResult, ContentBlock, ImageContent, TextContent
 from pydantic import Field
 
 from postroom.agents.identity.tools import Caller
 from postroom.core.caller import STILL_RUNNING
-from postroom.core.http.mcp import request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import provide
 from postroom.queue.checks.service import Checks
 from postroom.queue.todos.requests import Pages
 from postroom.runners.active.verifying import request_report
 from postroom.runners.report_requests import WorkReport
 from postroom.runners.service import Runners
 
+Service = Annotated[Runners, provide(Runners)]
 
-async def verify(caller: Caller, context: Context) -> CallToolResult:
-    """Check your files, committed or not, as `complete` will, and get the reviewer's report. Can take minutes."""
+
+async def verify(caller: Caller, runners: Service, checks: Annotated[Checks, provide(Checks)]) -> CallToolResult:
+    """Preview the report of the check that `complete` runs itself. Only if you need that, or your task says so."""
     if not caller.run:
-        text = await services_of(request_of(context)).find(Checks).verify(caller)
+        text = await checks.verify(caller)
         return CallToolResult(content=[TextContent(type="text", text=text)])
-    report = await request_report(services_of(request_of(context)).find(Runners).data, caller)
-    return _as_result(report)
+    return _as_result(await request_report(runners.data, caller))
 
 
-async def screenshot(caller: Caller, context: Context, pages: Annotated[Pages, Field(min_length=1)]) -> CallToolResult:
+async def screenshot(caller: Caller, runners: Service, pages: Annotated[Pages, Field(min_length=1)]) -> CallToolResult:
     """See pages of the application with your present files, if your task offers screenshots. Changes nothing."""
-    report = await request_report(services_of(request_of(context)).find(Runners).data, caller, pages)
-    return _as_result(report)
+    return _as_result(await request_report(runners.data, caller, pages))
 
 
 def _as_result(report: WorkReport) -> CallToolResult:

@@ -2,22 +2,14 @@
 
 from typing import Annotated, Any
 
-from mcp.server.mcpserver import Context
-from mcp.server.mcpserver.resolve import Resolve
 from mcp_types import CallToolResult
 from pydantic import Field
 
 from postroom.agents.identity.tools import Caller
-from postroom.core.http.mcp import answer, request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import answer, provide
 from postroom.sources.service import Webhooks
 
-
-async def _webhooks(context: Context) -> Webhooks:
-    return services_of(request_of(context)).find(Webhooks)
-
-
-Service = Annotated[Webhooks, Resolve(_webhooks)]
+Service = Annotated[Webhooks, provide(Webhooks)]
 
 
 async def get_event(

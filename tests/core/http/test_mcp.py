@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from mcp import Client as McpClient
+from mcp_types import Implementation
 
 from conftest import Post
 from core.http.support import bridge
@@ -172,3 +173,15 @@ async def test_claude_code_gets_messages_through_its_channel(post: Post, bob: Cl
         assert (await bob.request("GET", path))["deliveries"][0]["state"] == "pending"  # who knows whether it was seen
         await claude.ask(2, "tools/call", name="ack_message", arguments={"id": sent["message"]["id"]})
         assert (await bob.request("GET", path))["deliveries"][0]["state"] == "acknowledged"
+
+
+@on_sqlite
+@pytest.mark.parametrize(
+    ("name", "protocol", "is_short"),
+    [("claude-code", "legacy", True), ("opencode", "auto", True), ("mine", "auto", False)],
+)
+async def test_only_an_agent_program_gets_short_answers(post: Post, name: str, protocol: Any, is_short: bool) -> None:
+    client_info = Implementation(name=name, version="1")
+    async with McpClient(bridge(post.settings.data), mode=protocol, client_info=client_info) as anna:
+        created: Any = await anna.call_tool("create_for", {"queue": "builds", "title": "x"})
+    assert ("title" not in created.structured_content["todo"]) == is_short

@@ -10,8 +10,7 @@ from mcp_types import CallToolResult
 from postroom.agents.identity.model import AgentView
 from postroom.agents.identity.service import Agents
 from postroom.core.auth import model
-from postroom.core.http.mcp import answer, request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import answer, provide, request_of
 
 
 async def _caller(context: Context) -> model.Caller:  # the SDK would run a plain function in a thread
@@ -31,9 +30,8 @@ class Who:
     agents: list[AgentView]
 
 
-async def who(caller: Caller, context: Context) -> CallToolResult:
+async def who(caller: Caller, agents: Annotated[Agents, provide(Agents)]) -> CallToolResult:
     """List all agents and get your own name."""
-    agents = services_of(request_of(context)).find(Agents)
     return answer(Who(caller.name, await agents.list_agents(caller)))
 
 

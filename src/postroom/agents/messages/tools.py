@@ -2,26 +2,17 @@
 
 from typing import Annotated
 
-from mcp.server.mcpserver import Context
-from mcp.server.mcpserver.resolve import Resolve
 from mcp_types import CallToolResult
 from pydantic import Field
 
 from postroom.agents.identity.tools import Caller
 from postroom.agents.messages.model import NewMessage, Priority
 from postroom.agents.messages.service import Messages
-from postroom.core.http.mcp import answer, request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import answer, provide
 
 MOST = 5
 """Of more messages, the long ones would be cut too short."""
-
-
-async def _messages(context: Context) -> Messages:
-    return services_of(request_of(context)).find(Messages)
-
-
-Service = Annotated[Messages, Resolve(_messages)]
+Service = Annotated[Messages, provide(Messages)]
 
 
 async def send_message(
@@ -40,7 +31,7 @@ async def send_message(
     new = NewMessage.model_validate(
         {"body": body, "kind": kind, "priority": priority, "reply_to": reply_to, **where, **chosen}
     )
-    return answer(await messages.send(caller, new))
+    return answer(await messages.send(caller, new), known={"body", "kind", "sender", "recipient", "created_by"})
 
 
 async def swarm_read(
@@ -59,7 +50,7 @@ async def swarm_read(
 
 async def ack_message(messages: Service, caller: Caller, id: str) -> CallToolResult:
     """Acknowledge a message that asks for it."""
-    return answer(await messages.ack(caller, id))
+    return answer(await messages.ack(caller, id), known={"body", "metadata"})
 
 
 TOOLS = [send_message, swarm_read, ack_message]

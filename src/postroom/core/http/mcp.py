@@ -3,7 +3,9 @@
 import asyncio
 import codecs
 import json
+from collections.abc import Collection
 from contextlib import suppress
+from contextvars import ContextVar
 from functools import cache, cached_property
 from typing import Any
 
@@ -11,6 +13,7 @@ from fastapi import Request
 from mcp import MCPError
 from mcp.server.mcpserver import Context, MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
+from mcp.server.mcpserver.resolve import Resolve
 from mcp.server.mcpserver.tools import Tool as FunctionTool
 from mcp.server.transport_security import TransportSecuritySettings
 from mcp_types import INVALID_PARAMS, CallToolResult, TextContent, Tool
@@ -23,6 +26,8 @@ from postroom.core.http import limits
 from postroom.core.http.body import LimitedRequest
 from postroom.core.http.http import while_connected
 from postroom.core.http.mcp_call import ToolCall
+from postroom.core.http.services import services_of
+from postroom.core.http.short_answers import UNNEEDED, shorten
 from postroom.core.text import check_depth, count_values, explain, read_json
 from postroom.errors import Invalid, PostroomError
 
@@ -35,18 +40,22 @@ CUT = (
     "and part=1."
 )
 
+_is_for_model = ContextVar("is_for_model", default=False)
 _adapter = cache(TypeAdapter)
 build_tool = cache(FunctionTool.from_function)
 """The apps of one process share the tools, whose schemas take longer to build than the rest of an app."""
 
 
-def answer(value: object, part: int | None = None) -> CallToolResult:
+def answer(value: object, part: int | None = None, *, known: Collection[str] = ()) -> CallToolResult:
     """Return a dataclass as the answer of a tool: as text for the model, and as data for the client.
 
-    Of a long one, a tool that has the argument `part` returns the text part by part.
+    Of a long one, a tool that has the argument `part` returns the text part by part. Otherwise an agent program gets a
+    short form, without the fields that are `known` to it from this call or from its claim.
     """
     kind: Any = type(value)
     data = _adapter(kind).dump_python(value, mode="json", exclude_none=True)
+    if _is_for_model.get() and not part:
+        data = shorten(value, data, {*UNNEEDED, *known})
     is_cut = not part and len(to_json(data)) > MAX_ANSWER
     data = _exact({"cut": CUT, **_fit(data, MAX_ANSWER)} if is_cut else data)
     text = to_json(data).decode()
@@ -111,6 +120,7 @@ class ToolServer(MCPServer):
 
     async def _serve(self, scope: Scope, receive: Receive, send: Send) -> None:
         request = LimitedRequest(scope, receive)
+        _is_for_model.set(request.headers.get("postroom-answers") == "short")
         async with request.slots:
             body = (await request.read_json_body(limits.MCP)).removeprefix(codecs.BOM_UTF8)
             unread: list[Message] = [{"type": "http.request", "body": body}]
@@ -166,6 +176,15 @@ def request_of(context: Context) -> Request:
     request = context.request_context.request
     assert isinstance(request, Request)
     return request
+
+
+def provide(kind: type) -> Resolve:
+    """Mark a tool's argument as the service of this class. The model neither sees nor gives it."""
+
+    async def find(context: Context) -> Any:
+        return services_of(request_of(context)).find(kind)
+
+    return Resolve(find)
 
 
 def _exact(value: Any) -> Any:

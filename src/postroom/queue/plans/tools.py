@@ -2,7 +2,6 @@
 
 from typing import Annotated, Any
 
-from mcp.server.mcpserver import Context
 from mcp_types import CallToolResult
 from pydantic import Field
 from pydantic_core import to_json
@@ -10,8 +9,7 @@ from pydantic_core import to_json
 from postroom.agents.identity.tools import Caller
 from postroom.core.fields import Id
 from postroom.core.http import limits
-from postroom.core.http.mcp import answer, request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import answer, provide
 from postroom.errors import Invalid, TooLarge
 from postroom.queue.plans.model import NewPlan
 from postroom.queue.plans.service import Plans
@@ -20,10 +18,11 @@ from postroom.queue.todos.model import OnFailure, WaitFor
 from postroom.queue.todos.requests import NewTodo
 
 STEPS = "Create a plan instead: [{ref, title, payload, assignee, after: [refs]}]. Other arguments are their defaults."
+GIVEN = {"queue", "title", "payload", "assignee", "after", "waits_for", "created_by", "created_at", "repository"}
 
 
 async def create_for(
-    context: Context,
+    plans: Annotated[Plans, provide(Plans)],
     caller: Caller,
     queue: str,
     title: str,
@@ -40,7 +39,6 @@ async def create_for(
     notify: Annotated[bool, Field(description="Get a message when the plan ends or is stuck.")] = False,
 ) -> CallToolResult:
     """Create a todo, or a plan of ordered steps, for the agents that work on that queue."""
-    plans = services_of(request_of(context)).find(Plans)
     shared = {
         "queue": queue,
         "payload": payload,
@@ -56,23 +54,22 @@ async def create_for(
         if notify:
             raise Invalid("only a plan sends a message; give it steps", field="notify")
         new = NewTodo.model_validate({**shared, "title": title, "idempotency_key": idempotency_key})
-        return answer((await scope.create(plans.todos, caller, [new]))[0])
+        return answer((await scope.create(plans.todos, caller, [new]))[0], known=GIVEN)
     if len(steps) * len(to_json(shared)) > limits.BULK.bytes:
         raise TooLarge("the shared arguments are too large to copy into every step", field="payload")
     steps = [shared | {key: value for key, value in step.items() if value is not None} for step in steps]
     steps = [step if step["after"] else step | {"after": shared["after"]} for step in steps]
     plan = NewPlan.model_validate({"title": title, "steps": steps, "key": idempotency_key, "notify": notify})
-    return answer(await plans.create(caller, plan))
+    return answer(await plans.create(caller, plan), known=GIVEN)
 
 
 async def get_todo(
-    context: Context,
+    plans: Annotated[Plans, provide(Plans)],
     caller: Caller,
     id: Id,
-    part: Annotated[int | None, Field(ge=1, description="Which chunk of a long todo to read.")] = None,
+    part: Annotated[int | None, Field(ge=1, description="Read it with all fields, in chunks from 1.")] = None,
 ) -> CallToolResult:
     """Read a todo: payload, result, earlier attempts and predecessors. With a plan's id, read its steps."""
-    plans = services_of(request_of(context)).find(Plans)
     return answer(await (plans.get(caller, id) if id.startswith("pl_") else scope.get(plans.todos, caller, id)), part)
 
 

@@ -1,14 +1,12 @@
 """MCP for file reservations. `postroom mcp` fills in the repository from the agent's directory."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Annotated, Any
 
-from mcp.server.mcpserver import Context
 from mcp_types import CallToolResult
 
 from postroom.agents.identity.tools import Caller
-from postroom.core.http.mcp import answer, request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import answer, provide
 from postroom.queue.reservations.model import (
     DEFAULT_TTL_S,
     NewReservation,
@@ -17,6 +15,8 @@ from postroom.queue.reservations.model import (
     ReservationRelease,
 )
 from postroom.queue.reservations.service import Reservations
+
+GIVEN = {"repository", "agent", "reason", "todo_id", "created_at", "expires_in_s"}
 
 
 @dataclass(kw_only=True)
@@ -30,7 +30,7 @@ class Result:
 
 async def reserve_files(
     caller: Caller,
-    context: Context,
+    service: Annotated[Reservations, provide(Reservations)],
     *,
     paths: list[str] | None = None,
     reason: str | None = None,
@@ -39,14 +39,13 @@ async def reserve_files(
     repository: str | None = None,
 ) -> CallToolResult:
     """Reserve or renew files, folders or globs, with a reason. No paths: list. Omit repository for your own."""
-    service = services_of(request_of(context)).find(Reservations)
     if release:
         wanted = ReservationRelease(**_given(repository=repository, paths=paths))
-        return answer(Result(released=await service.release(caller, wanted)))
+        return answer(Result(released=await service.release(caller, wanted)), known=GIVEN)
     if not paths:
         return answer(Result(reservations=await service.find(caller, ReservationFilter(repository=repository))))
     new = NewReservation(ttl_s=ttl_s, **_given(repository=repository, paths=paths, reason=reason))
-    return answer(Result(reserved=await service.reserve(caller, new)))
+    return answer(Result(reserved=await service.reserve(caller, new)), known=GIVEN)
 
 
 def _given(**arguments: Any) -> dict[str, Any]:

@@ -1,13 +1,11 @@
 """MCP for schedules: one tool, since every tool costs every agent context."""
 
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
-from mcp.server.mcpserver import Context
 from mcp_types import CallToolResult
 
 from postroom.agents.identity.tools import Caller
-from postroom.core.http.mcp import answer, request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import answer, provide
 from postroom.errors import Invalid
 from postroom.queue.schedules.model import Definition, Missed, ScheduleFilter, ScheduleName
 from postroom.queue.schedules.service import Schedules
@@ -15,7 +13,7 @@ from postroom.queue.schedules.service import Schedules
 
 async def schedule(
     caller: Caller,
-    context: Context,
+    schedules: Annotated[Schedules, provide(Schedules)],
     *,
     action: Literal["list", "set", "pause", "resume", "run_now", "remove"],
     name: ScheduleName | None = None,
@@ -30,7 +28,6 @@ async def schedule(
 ) -> CallToolResult:
     """Recurring todos. set needs name, queue, title, and cron or every_s. list continues after name."""
     caller.check_not_run()  # or a run could create trusted work for later
-    schedules = services_of(request_of(context)).find(Schedules)
     if action == "list":
         return answer(await schedules.find(caller, ScheduleFilter(cursor=name, limit=20)))
     if name is None:

@@ -3,15 +3,12 @@
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal
 
-from mcp.server.mcpserver import Context
-from mcp.server.mcpserver.resolve import Resolve
 from mcp_types import CallToolResult
 from pydantic import Field
 
 from postroom.agents.identity.tools import Caller
 from postroom.core.fields import Id
-from postroom.core.http.mcp import answer, request_of
-from postroom.core.http.services import services_of
+from postroom.core.http.mcp import answer, provide
 from postroom.queue.todos import scope
 from postroom.queue.todos.model import Claimed, State
 from postroom.queue.todos.requests import Claim, Lease, LeaseId, Outcome, Screenshots, Text, TodoFilter
@@ -21,13 +18,10 @@ STILL_CHECKING = (
     "Your work is still being checked, so the todo is not done yet. End your turn, and do not ask again. "
     "Postroom completes the todo if the check passes, and writes to you if it fails."
 )
-
-
-async def _todos(context: Context) -> Todos:
-    return services_of(request_of(context)).find(Todos)
-
-
-Service = Annotated[Todos, Resolve(_todos)]
+OWN = {"assignee", "Todo.owner", "created_at", "old_failures"}
+CLAIMED = {"queue", "title", "payload", "result", "note", "lease_id", "created_by", "repository", "attempts"}
+CLAIMED |= {"questions", "after", "merge_command", "agent", "directory", "assignee", "owner", "created_at"}
+Service = Annotated[Todos, provide(Todos)]
 
 
 @dataclass
@@ -48,7 +42,7 @@ async def _finish(todos: Todos, caller: Caller, outcome: Outcome) -> CallToolRes
             notice = f"{STILL_CHECKING} {todo.work.summary}".strip()
             return answer(Proposed(id=todo.id, state=todo.state, proposed="done", notice=notice))
     if not caller.run:
-        return answer(todo)
+        return answer(todo, known=CLAIMED)
     notice = "Recorded. End your turn now with a short summary. The todo stays claimed until your work is saved"
     notice += " and all checks have passed. You will be told if one fails." if outcome.outcome == "done" else "."
     if outcome.screenshots:
@@ -67,18 +61,18 @@ async def claim_next(
     caller.check_not_run()
     wanted = Claim(queues=tuple(queues or ()), wait_s=wait_s, claim_key=claim_key)
     held = await todos.held(caller)
-    return answer(Claimed(await todos.claim_next(caller, wanted), held))
+    return answer(Claimed(await todos.claim_next(caller, wanted), held), known=OWN)
 
 
 async def claim(todos: Service, caller: Caller, id: Id) -> CallToolResult:
     """Claim a todo by id."""
     caller.check_not_run()
-    return answer(await todos.claim(caller, id))
+    return answer(await todos.claim(caller, id), known=OWN)
 
 
 async def heartbeat(todos: Service, caller: Caller, id: Id, lease_id: LeaseId) -> CallToolResult:
     """Renew your lease. Any other call does that too."""
-    return answer(await todos.leases.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)))
+    return answer(await todos.leases.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)), known=CLAIMED)
 
 
 async def complete(
@@ -93,7 +87,7 @@ async def complete(
     description: Annotated[str, Field(description="A new description for your open pull request.")] = "",
     remaining: Annotated[str | None, Field(description="What is left for a further pull request.")] = None,
 ) -> CallToolResult:
-    """Complete a todo. The result is Markdown or any JSON."""
+    """Complete a todo. This runs your check, if you have one. The result is Markdown or any JSON."""
     given = {"title": title, "commit_message": commit_message, "description": description}
     texts = {name: text for name, text in given.items() if text} | (
         {} if remaining is None else {"remaining": remaining}

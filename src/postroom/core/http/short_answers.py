@@ -1,0 +1,41 @@
+"""Leaves out of a tool's answer what a model does not need. A field that is not named here is shown."""
+
+from collections.abc import Collection
+from dataclasses import MISSING, fields, is_dataclass
+from typing import Any
+
+UNNEEDED = {
+    *("updated_at", "claimed_at", "completed_at", "renewed_at", "expires_at", "due_at", "asked_at", "answered_at"),
+    *(
+        "lease_s",
+        "lease_expires_at",
+        "claim_key",
+        "idempotency_key",
+        "max_attempts",
+        "Predecessor.queue",
+        "Reservation.id",
+    ),
+    *("Work.repository", "Work.check", "clone", "base", "tests", "is_tested", "is_whole_plan", "lasting_warnings"),
+    *("adapter", "endpoint_id", "ack_within_ms", "status_since", "seen_at", "waiting_for", "AgentView.work"),
+    *("seq", "inbox_seq", "client_id", "message_id", "Delivery.attempts", "Attempt.todo_id", "Question.todo_id"),
+}
+USUAL = {"priority": (0, "normal"), "attempt": (0, 1), "renewed_by": ("work",), "trusted": (True,)}
+USUAL |= {"on_failure": ("hold",), "wait_for": ("merge",), "result_omitted": (False,)}
+
+
+def shorten(value: Any, data: Any, omitted: Collection[str]) -> Any:
+    """Return `data`, the JSON of `value`, without the omitted fields of dataclasses, and those that say nothing."""
+    if isinstance(value, list | tuple):
+        return [shorten(item, item_data, omitted) for item, item_data in zip(value, data, strict=True)]
+    if not is_dataclass(value):  # such as a payload
+        return data
+    if "old_failures" in omitted and getattr(value, "verdict", None) == "old_failures":
+        omitted = {*omitted, "summary"}  # it would name them again
+    short = {}
+    for field in fields(value):
+        name = field.name
+        default = field.default if field.default_factory is MISSING else field.default_factory()
+        is_usual = getattr(value, name) == default or data.get(name) in (None, "", *USUAL.get(name, ()))
+        if not (is_usual or name in omitted or f"{type(value).__name__}.{name}" in omitted):
+            short[name] = shorten(getattr(value, name), data[name], omitted)
+    return short
