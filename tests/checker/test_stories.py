@@ -51,20 +51,24 @@ def test_a_plan_ends_in_one_tested_branch(team):
     claimed = lead.claim(merge)
     assert [step["work"]["agent"] for step in claimed["after"]] == ["ann", "bob"]
     lead.do("git merge -q agent/ann")
-    assert "the files lack the work of fee by bob" in lead.is_sent_back(merge)
+    refusal = lead.is_sent_back(merge)
+    assert "the files lack the work of fee by bob" in refusal
+    assert "git switch -c" in refusal
+    assert "`todo complete` runs the check" in lead.do(f"postroom todo claim {merge}")
     lead.do(claimed["merge_command"])
     work = lead.complete(merge)
     assert work["verdict"] == "passed"
     assert work["summary"].startswith(f"{CHECK}: 3 tests pass; ")
     assert work["summary"].endswith("; the change only merges earlier work")
 
-    assert f"Tested: main at {work['commit'][:7]} has the work of all 3 steps" in team.run("plan", "show", plan)
+    assert work["branch"].startswith("plan-")
+    assert f"Tested: {work['branch']} at {work['commit'][:7]} has the work" in team.run("plan", "show", plan)
     sh(
         team.clone,
         "git clone -q . ../fresh; cd ../fresh; PYTHONPATH=src python3 -m unittest test_cart test_tax test_fee",
     )
     sh(team.clone, "commit later")
-    assert "Not tested: the tip of main does not have the files" in team.run("plan", "show", plan)
+    assert f"Not tested: the tip of {work['branch']} does not have the files" in team.run("plan", "show", plan)
 
 
 def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):

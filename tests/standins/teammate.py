@@ -29,7 +29,7 @@ def run(command, stdin=""):
 def do_step(id):
     todo = json.loads(run(f"postroom todo claim {id} --json"))
     if todo["after"]:
-        run(f"git switch -c gift-cards && {todo['merge_command']}")
+        run(todo["merge_command"])
     else:
         name = todo["title"].split()[-1]
         Path(f"{name}.py").write_text(MODULE)

@@ -111,6 +111,9 @@ def test_a_false_claim_is_an_error_and_the_fixed_one_is_done(user, program):
     user.ask("todo create inbox Tax")
     start(user, program)
 
+    claim = answer_to(user, 0)
+    assert "lease_s" not in claim
+    assert CHECK in claim
     refusal = answer_to(user, 2)
     assert FAILURE in refusal
     assert "the todo is still yours" in refusal

@@ -16,9 +16,10 @@ from postroom.checker.secrecy import commit_without_secrets
 from postroom.checker.submission import Submission
 from postroom.core.check_requests import CheckRequest, Start
 from postroom.core.repository import repository_name
-from postroom.core.work import Checkout, command_to_merge
+from postroom.core.work import Checkout
 from postroom.git.generated import stamp_files
 from postroom.git.limits import some_of
+from postroom.git.merge_command import write_merge_command
 from postroom.git.merging import merge_commit
 from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
 from postroom.git.uncommitted import UnresolvedConflicts
@@ -93,7 +94,7 @@ class AgentFolder:
             joins_work=tree not in map(git.tree_of, own.parts),
             has_untested_predecessor=not (whole_plan or earlier.is_tested),
             earlier=earlier,
-            merge_command=command_to_merge(unmerged),
+            merge_command=write_merge_command(files, unmerged, request.title or ""),
             patch_command=self._describe_patch(files.commit, unmerged),
             new_ignored=self._list_new_ignored(request, claims),
             warnings=warnings,

@@ -178,6 +178,8 @@ class Todo(Record):
     """Merges the commits of its predecessors in the caller's repository."""
     warnings: list[str]
     """Only from a claim by an agent with a check: what it should know about its folder."""
+    check: dict[str, Any] | None
+    """Only from such a claim: [the command, its duration and its known failures](done.md#what-the-agent-gets)."""
     attempt: int
     """1 during the first attempt."""
     max_attempts: int

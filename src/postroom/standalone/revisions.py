@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from postroom.git.limits import some_of
+from postroom.git.merge_command import USUAL_BASES
 from postroom.git.merging import MergeConflict, merge_commit
 from postroom.git.repository import Git, GitError, Repository
 from postroom.git.uncommitted import commit_work
@@ -13,7 +14,6 @@ from postroom.standalone import pulls
 from postroom.standalone.model import CannotCheck, Revisions, VerifyOptions
 from postroom.verify.evidence.model import Base
 
-_USUAL_BASES = ("main", "master", "trunk", "develop")
 _NAME_A_BASE = "name the branch or commit to compare with: --base REF"
 
 
@@ -66,7 +66,7 @@ def find_default_base(git: Repository, runner_base: str | None) -> Base:
         return Base(_resolve(git, runner_base), runner_base)
     tracking = f"refs/remotes/{pulls.main_remote(git)}"
     refs = [git.query("symbolic-ref", "--quiet", f"{tracking}/HEAD")]
-    refs += [f"{prefix}/{name}" for prefix in (tracking, "refs/heads") for name in _USUAL_BASES]
+    refs += [f"{prefix}/{name}" for prefix in (tracking, "refs/heads") for name in USUAL_BASES]
     present = git.refs(*filter(None, refs))
     for ref in refs:
         if ref in present:

@@ -34,10 +34,10 @@ class CheckedAgent:
                 await asyncio.sleep(0.01)
         return requests[-1]
 
-    async def claim(self, todo, commit=COMMIT):
+    async def claim(self, todo, commit=COMMIT, **known):
         claiming = asyncio.create_task(self.client.claim(todo))
         request = await self.next_request()
-        start = {"repository": "shop", "commit": commit, "head": commit, "time": 0}
+        start = {"repository": "shop", "commit": commit, "head": commit, "time": 0, **known}
         await self.call_as_checker("PUT", f"/starts/{request['id']}", start)
         return await claiming
 

@@ -6,6 +6,7 @@ import pytest
 from pydantic import TypeAdapter
 from pydantic_core import to_json
 
+from postroom.core.check_requests import KnownCheck
 from postroom.core.work import Work
 from postroom.queue.todos.model import Attempt, Created, Predecessor, Question, Todo
 
@@ -32,6 +33,7 @@ def test_as_json_agrees_with_pydantic():
     names = [name for name in Todo.__dataclass_fields__ if name != "work"]
     distinct = Todo(**{name: 1000 * place if name.endswith("_at") else name for place, name in enumerate(names, 1)})
     distinct.work = Work(agent="anna", verdict="passed")
+    distinct.check = KnownCheck(command="pytest")
     distinct.warnings = ("left over",)
     distinct.payload, distinct.result, distinct.next_retry_at = '{"a": [1]}', "0", 5
     distinct.attempts = (Attempt("td", "anna", 1, 2, "failed", "why"),)

@@ -187,7 +187,7 @@ where todo_id = :todo_id and kind = 'completion' and verdict = 'incomplete';
 
 -- name: starts
 select answer from checks
-where todo_id = :todo_id and kind = 'start' and answer is not null
+where todo_id = :todo_id and lease_id = coalesce(:lease_id, lease_id) and kind = 'start' and answer is not null
 order by id;
 
 -- name: plan_starts

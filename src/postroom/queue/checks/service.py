@@ -9,6 +9,7 @@ from postroom.agents.identity.store import AgentStore
 from postroom.agents.messages.model import NewMessage
 from postroom.agents.messages.store import MessageStore
 from postroom.core.auth.model import Caller
+from postroom.core.check_requests import KnownCheck
 from postroom.core.db import Change, Transaction
 from postroom.core.work import Checkout, Work
 from postroom.errors import CheckFailed, Conflict, Forbidden
@@ -30,6 +31,7 @@ START_WAIT_S = 15.0
 FIX_AND_REPEAT = "the todo is still yours: fix this, and complete it again"
 _UNAPPROVED = "its author is not trusted, and nobody has approved it"
 _ONLY_COMMITS = "No check has seen this work, so files that were not committed are not handed over"
+_PROPOSED = "{work.agent} has called complete before, on {work.revision} in {work.directory}, with the result {result}"
 _STILL_RUNNING = "The check is still running. End your turn, and do not ask again: its report comes as a message."
 
 
@@ -42,7 +44,7 @@ class Checks:
         self._store = CheckStore(todos.db)
         self._agents: set[str | None] = set()
         """Those with a checker. It only spares other agents' claims a query."""
-        todos.after_claim = self._record_starts
+        todos.after_claim = self._after_claim
         todos.await_verdict = self.await_verdict
         todos.leases.propose = self._propose
 
@@ -139,11 +141,26 @@ class Checks:
                 return WorkReport.model_validate_json(report) if report else None
         return None
 
-    async def _record_starts(self, caller: Caller, claimed: Sequence[Todo]) -> None:
-        """Hold a claim until the checker has seen the files from which the work begins."""
+    async def _after_claim(self, caller: Caller, claimed: Sequence[Todo], is_repeated: bool) -> None:
+        """Add what was proposed for the todos before, and what the caller's checker knows."""
         checker = await self._store.checker_of(caller.name) if caller.name in self._agents else None
-        if checker is None or checker.is_dead:
-            return
+        if checker and not (checker.is_dead or is_repeated):
+            await self._record_starts(caller, checker, claimed)
+        for todo in claimed:
+            if caller.checkout and (todo.note is not None or todo.work):
+                _, proposal = await Proposals(self._db).latest(todo.id)
+                if isinstance(proposal, Completion):
+                    todo.warnings += (_PROPOSED.format(work=proposal.work, result=to_json(proposal.result).decode()),)
+            if checker:
+                check = KnownCheck(command=checker.command)
+                for (answer,) in await self._db.run("checks.starts", todo_id=todo.id, lease_id=todo.lease_id):
+                    start = read_start(answer)
+                    todo.warnings += tuple(start.warnings)
+                    check = start.check or check
+                todo.check = check if todo.trusted else None
+
+    async def _record_starts(self, caller: Caller, checker: Checker, claimed: Sequence[Todo]) -> None:
+        """Hold a claim until the checker has seen the files from which the work begins."""
 
         async def request(tx: Transaction) -> list[str]:
             ids = []
@@ -162,10 +179,6 @@ class Checks:
         ids = await self._db.transaction(request)
         self._db.signals.publish([Change(f"checker:{checker.id}")])
         await self._wait_for(ids[-1], START_WAIT_S)  # they are answered in order
-        for todo, id in zip(claimed, ids, strict=True):
-            for check in await self._store.find("get", id=id):
-                if check.answer:
-                    todo.warnings += tuple(read_start(check.answer).warnings)
 
     async def _propose(self, caller: Caller, outcome: Outcome) -> bool:
         """Take a completion that the queue has held back. Return False if it was refused for another reason."""
@@ -184,7 +197,7 @@ class Checks:
                 work = replace(work, verdict="unchecked", summary=_UNAPPROVED)
                 return await TodoChanges(self._todos, tx).complete(Completion.of(outcome, work))
             await TodoStore(tx).heartbeat([Lease(id=outcome.id, lease_id=outcome.lease_id)])
-            await Proposals(tx).add(outcome)
+            await Proposals(tx).add(Completion.of(outcome, work))
             await CheckStore(tx).add(
                 checker, "completion", todo_id=outcome.id, lease_id=outcome.lease_id, directory=checkout.directory
             )

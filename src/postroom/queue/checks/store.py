@@ -85,7 +85,7 @@ class CheckStore:
         )
 
     async def _read_starts(self, statement: str, check: Check) -> list[Start]:
-        rows = await self._db.run(f"checks.{statement}", todo_id=check.todo_id)
+        rows = await self._db.run(f"checks.{statement}", todo_id=check.todo_id, lease_id=None)
         return [read_start(answer) for (answer,) in rows]
 
     async def _read_result(self, check: Check) -> str:

@@ -15,6 +15,7 @@ from postroom.core.inline import compute
 from postroom.core.plan_file import MAX_STEPS
 from postroom.core.plan_result import FindTip, PlanResult, Step, describe_results
 from postroom.errors import Conflict, Forbidden, NotFound, TooLarge
+from postroom.git.merge_command import write_merge_command
 from postroom.queue.plans.identity import Match, identify
 from postroom.queue.plans.model import NewPlan, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
 from postroom.queue.plans.resolve import Named, name_steps, new_todos
@@ -22,6 +23,7 @@ from postroom.queue.plans.store import PlanStore
 from postroom.queue.todos import scope
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.dependencies import Dependencies
+from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
@@ -37,6 +39,7 @@ class Plans:
         self.todos = todos
         self._find_tip = find_tip
         self.store = PlanStore(todos.db)
+        todos.brief_step = self._brief_step
 
     async def create(self, caller: Caller, new: NewPlan) -> Plan:
         """Create the steps that do not exist yet, all or none."""
@@ -136,6 +139,16 @@ class Plans:
         return await self.store.steps(
             caller, dict.fromkeys(await self.store.ids("dependents", id=todo_id, limit=limit))
         )
+
+    async def _brief_step(self, caller: Caller, todo: Todo) -> None:
+        """Only commands and agent programs say where their files are."""
+        commits = todo.offer_merge(caller.repository)
+        if caller.checkout:
+            todo.merge_command = None
+            plan = await self.plan_of(caller, todo.id)
+            todo.plan_title = plan.title if plan and plan.trusted else None
+            title = todo.plan_title or (todo.title if todo.trusted else "")
+            todo.merge_command = await asyncio.to_thread(write_merge_command, caller.checkout, commits, title) or None
 
     async def _with_results(self, plan: Plan) -> Plan:
         if plan.state == "done" and any(step.work for step in plan.steps):

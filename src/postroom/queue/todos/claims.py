@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 
@@ -100,7 +100,9 @@ class Claims:
                 self.transitions.publish(returned)
                 return
 
-    async def stream(self, claimed: list[Todo], wanted: Claim, repository: str | None) -> Stream[Todo]:
+    async def stream(
+        self, claimed: list[Todo], wanted: Claim, brief: Callable[[Todo], Awaitable[None]]
+    ) -> Stream[Todo]:
         """Yield the todos of a claim with their history. If they do not reach the caller, give them all back."""
         if not claimed:
             return
@@ -119,7 +121,7 @@ class Claims:
         try:
             async for chunk in self.chunks.stream(claimed, to_read, lambda todos: self._with_history(todos, wanted)):
                 for todo in chunk:
-                    todo.offer_merge(repository)
+                    await brief(todo)
                 yield chunk
         except (asyncio.CancelledError, Unavailable):
             give_back()

@@ -9,6 +9,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 from pydantic_core import from_json
 
+from postroom.core.check_requests import KnownCheck
 from postroom.core.fields import StoredJson, Time, show_time
 from postroom.core.operations import render
 from postroom.core.work import Work, command_to_approve, command_to_merge
@@ -162,6 +163,10 @@ class Todo:
     """Not a column: merges the commits of its predecessors in the caller's repository."""
     warnings: tuple[str, ...] = ()
     """Not a column: which commits are withheld, and what the claiming agent's checker says about its folder."""
+    check: KnownCheck | None = None
+    """Not a column: the check of the agent that has just claimed it."""
+    plan_title: str | None = None
+    """Not a column: what its plan is for, if it comes after other steps."""
 
     @property
     def is_finished(self) -> bool:
@@ -207,8 +212,8 @@ class Todo:
         todo = replace(self, after=after) if after else self
         return todo if todo.trusted else replace(todo, title=WITHHELD, payload=None, idempotency_key=None, work=None)
 
-    def offer_merge(self, repository: str | None) -> None:
-        """Set `merge_command` for an agent in this repository. Unapproved work is left out, since checks run it."""
+    def offer_merge(self, repository: str | None) -> list[str]:
+        """Set `merge_command` for this repository, and return its commits. None is unapproved, since checks run it."""
         commits = []
         warnings = []
         for predecessor in self.after:
@@ -222,6 +227,7 @@ class Todo:
                 commits.append(work.commit)
         self.merge_command = command_to_merge(commits) or None
         self.warnings = tuple(dict.fromkeys([*self.warnings, *warnings]))
+        return commits
 
     def as_json(self) -> dict[str, Any]:
         """Return what pydantic would, in a quarter of the time."""
@@ -271,6 +277,8 @@ class Todo:
             "after": render(list(self.after)) if self.after else [],
             "merge_command": self.merge_command,
             "warnings": list(self.warnings),
+            "check": render(self.check),
+            "plan_title": self.plan_title,
         }
 
     def __post_init__(self) -> None:

@@ -1,7 +1,9 @@
 """Stores the outcomes that agents have proposed. A proposal belongs to a lease, which the agent keeps meanwhile."""
 
+import json
+
 from postroom.core.db import Database, Transaction
-from postroom.queue.todos.requests import Outcome
+from postroom.queue.todos.requests import Completion, Outcome
 
 
 class Proposals:
@@ -12,13 +14,14 @@ class Proposals:
 
     async def add(self, outcome: Outcome) -> bool:
         """Store an outcome if it names the todo's current lease."""
-        stored = outcome.model_dump_json(include=set(Outcome.model_fields))
+        stored = outcome.model_dump_json(include=set(Completion.model_fields))
         return bool(await self._db.run("proposals.add", todo_id=outcome.id, lease_id=outcome.lease_id, outcome=stored))
 
     async def latest(self, todo_id: str, lease_id: str | None = None) -> tuple[int, Outcome | None]:
         """Return how many outcomes were proposed under a lease, and the last one."""
         for number, outcome in await self._db.run("proposals.latest", todo_id=todo_id, lease_id=lease_id):
-            return number, Outcome.model_validate_json(outcome)
+            kind = Completion if "work" in json.loads(outcome) else Outcome
+            return number, kind.model_validate_json(outcome)
         return 0, None
 
     async def discard(self, todo_id: str, lease_id: str | None = None) -> None:

@@ -29,7 +29,9 @@ def limit_trust(caller: Caller, new: list[NewTodo]) -> list[NewTodo]:
 
 
 async def get(todos: Todos, caller: Caller, id: str, wait_s: float = 0) -> Todo:
-    return _withhold(caller, await todos.wait(caller, id, wait_s))
+    todo = await todos.wait(caller, id, wait_s)
+    await todos.brief(caller, todo)
+    return _withhold(caller, todo)
 
 
 async def find(todos: Todos, caller: Caller, wanted: TodoFilter) -> Page:

@@ -3,6 +3,7 @@
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import TypeVar
 
 from postroom.agents.identity.service import Agents
@@ -51,8 +52,10 @@ class Todos:
         self.retention = Retention(db, self.queues)
         self.reader = TodoReader(db)
         self.leases = Leases(self.store, self.reader, self.claims, self.chunks, self.queues)
-        self.after_claim: Callable[[Caller, Sequence[Todo]], Awaitable[None]] | None = None
-        """Set by the checks. It is awaited before the caller gets its todos."""
+        self.after_claim: Callable[[Caller, Sequence[Todo], bool], Awaitable[None]] | None = None
+        """Set by the checks. It is awaited before the caller gets its todos, and told whether it had them already."""
+        self.brief_step: Callable[[Caller, Todo], Awaitable[None]] | None = None
+        """Set by the plans. It adds to an unfinished todo what the caller needs to continue its predecessors' work."""
         self.await_verdict: Callable[[Caller, str], Awaitable[Todo]] | None = None
 
     def observe(self, observer: Observer) -> None:
@@ -154,7 +157,8 @@ class Todos:
             if caller.queues is not None:
                 await self.queues.refresh()  # the first claim may have gone to another daemon
             if held := await self.store.repeat_claim(key, owner, self.queues.allowed_names(caller)):
-                return self.claims.stream(held, wanted, caller.repository)
+                await self._after_claim(caller, held, is_repeated=True)
+                return self.claims.stream(held, wanted, partial(self.brief, caller))
 
         async def claim() -> list[Todo]:
             names = [name for name in wanted.queues or self.queues.known if caller.may_use(name)]
@@ -166,7 +170,7 @@ class Todos:
         claimed = await self.db.signals.wait(claim, topics, wanted.wait_s, self.claims.undo)
         metrics.claimed(claimed)
         self.transitions.publish_todos(claimed)
-        return self.claims.stream(claimed, wanted, caller.repository)
+        return self.claims.stream(claimed, wanted, partial(self.brief, caller))
 
     async def held(self, caller: Caller) -> list[Held]:
         """Return what the caller has still to finish or to release."""
@@ -183,6 +187,8 @@ class Todos:
         refuse_effect(todo)
         id = todo.id
         if todo.owner == caller.name and await self.store.change("confirm_claim", id, lease_id=todo.lease_id):
+            await self._after_claim(caller, [todo], is_repeated=True)
+            await self.brief(caller, todo)
             return todo
         claimed = await self.claims.take_one(id, todo.queue, caller.name, Claim(lease_s=lease_s, claim_key=claim_key))
         if claimed is None and not await self.has_room(todo.queue):
@@ -193,13 +199,19 @@ class Todos:
         self.transitions.publish_todos([claimed])
         await self._after_claim(caller, [claimed])
         claimed = replace(claimed, attempts=todo.attempts, questions=todo.questions, after=todo.after)
-        claimed.offer_merge(caller.repository)
+        await self.brief(caller, claimed)
         return claimed
 
-    async def _after_claim(self, caller: Caller, claimed: Sequence[Todo]) -> None:
+    async def brief(self, caller: Caller, todo: Todo) -> None:
+        """Tell the caller how to get the work of a todo's predecessors."""
+        if todo.after and not todo.is_finished and self.brief_step:
+            with suppress(Unavailable):  # a claim is stored by now, so the caller has to get it
+                await self.brief_step(caller, todo)
+
+    async def _after_claim(self, caller: Caller, claimed: Sequence[Todo], *, is_repeated: bool = False) -> None:
         if claimed and self.after_claim:
             with suppress(Unavailable):  # the claim is stored, so the caller has to get it
-                await self.after_claim(caller, claimed)
+                await self.after_claim(caller, claimed, is_repeated)
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
