@@ -147,8 +147,8 @@ class CheckProgress:
         """Return the rest of a sentence that begins with "The check"."""
         if self.ends_at is None:
             estimate = "no estimate"
-        elif (left_s := self.ends_at - time.time()) < 1:
+        elif (left_s := self.ends_at - time.time()) < 0:
             estimate = "taking longer than expected"
         else:
-            estimate = f"about {left_s:.0f} s left" if left_s < 120 else f"about {left_s / 60:.0f} min left"
+            estimate = f"about {max(left_s, 1):.0f} s left" if left_s < 120 else f"about {left_s / 60:.0f} min left"
         return _ACTIVITIES[self.state].format(holder=self.holder, cause=self.cause, estimate=estimate)

@@ -70,6 +70,13 @@ async def test_a_late_report_is_mailed(ann, monkeypatch):
     ]
 
 
+async def test_a_report_that_a_dead_checker_owes_names_no_commit(ann, monkeypatch):
+    monkeypatch.setattr("postroom.queue.checks.service.WAIT_S", 0)
+    await tool_result(ann.client, "verify")
+    [mail] = await ann.mail(after_s=121)
+    assert mail.startswith("Nothing was checked, since the checker of ann has died.")
+
+
 async def test_the_lease_lasts_as_long_as_the_check(ann, person):
     await person.update_queue("inbox", lease_s=30)
     todo = await ann.claim(await person.create("inbox", "X"))

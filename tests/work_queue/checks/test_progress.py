@@ -32,6 +32,7 @@ async def waiting(ann, person):
     [
         (None, "no estimate"),
         (990, "taking longer than expected"),
+        (1000.2, "about 1 s left"),
         (1040, "about 40 s left"),
         (1300, "about 5 min left"),
     ],

@@ -285,8 +285,8 @@ async def _mail_answers(tx: Transaction) -> list[Change]:
             continue
         if check.kind == "completion":
             text = f"Your work on {check.todo_id} was sent back; {FIX_AND_REPEAT}.\n{answer.text}"
-        elif answer.is_outdated:
-            text = answer.text
+        elif answer.is_outdated or answer.work.verdict == "unchecked":
+            text = f"{answer.text}\nGo on with your work."
         else:  # the message may wait for the end of a turn in which the agent edits more
             text = f"{_REPORT_IS_READY.format(revision=answer.work.revision)}\n{answer.text}"
         changes += await MessageStore(tx).send(notice_for(check.agent, text, check.todo_id))
