@@ -134,7 +134,7 @@ class Simulation:
     def __init__(self, seed, folder, data, database_url):
         self.random = random.Random(seed)
         self.database_url = database_url
-        self.shop = make_project(folder / "my shop", has_red_test=self.random.random() < 0.25)
+        self.shop = make_project(folder / "my shop", has_red_test=self.random.random() < 0.25 or seed % 2 == 0)
         self.clone = PlainClone(self.shop, folder / "plain")
         self.first_commit = sh(self.shop, "git rev-parse HEAD")
         self.plan_start = self.clone.read_commit(self.first_commit)

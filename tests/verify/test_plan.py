@@ -168,14 +168,20 @@ def test_a_failure_that_is_gone_after_the_base_is_flaky(facts_of):
     assert "test_a is flaky" in report.to_text()
 
 
-def test_a_failure_in_a_sandbox_is_not_repeated_after_the_base(facts_of):
+@pytest.mark.parametrize(("is_repeated", "trees"), [(True, "BASE"), (False, "BASE AGAIN")])
+def test_a_failure_in_a_sandbox_is_seen_twice_and_no_more(facts_of, is_repeated, trees):
+    def mark(index, result):
+        return replace(result, is_repeated=is_repeated)
+
     facts = replace(facts_of("a failing test"), is_kept_apart=True)
-    assert trees_of(follow_plan(facts, CHANGES["a failing test"])) == "BASE"
+    assert trees_of(follow_plan(facts, CHANGES["a failing test"], spoil=mark)) == trees
 
 
-def test_of_a_long_file_only_the_new_test_runs_again(facts_of):
-    seen = follow_plan(facts_of("a long file"), CHANGES["a long file"])
-    assert [finished.run.samples for finished in seen.history] == [{"pytest": {"test_tax.py": ["test_new"]}}] * 2
+@pytest.mark.parametrize("stored_on_base", [[], ["pytest"]])
+def test_of_a_long_file_only_the_new_test_runs_again(facts_of, stored_on_base):
+    seen = follow_plan(replace(facts_of("a long file"), stored_on_base=stored_on_base), CHANGES["a long file"])
+    samples = [finished.run.samples for finished in seen.history if finished.run.tree is not Tree.BASE]
+    assert samples == [{"pytest": {"test_tax.py": ["test_new"]}}] * 2
     assert "to see whether the new tests need the fix: exit code 1" in Assessment(seen).report().to_text(verbose=True)
 
 

@@ -184,10 +184,11 @@ class CheckRunner:
         reported = ChangeToCheck(submission.commit, submission.reported_base)
         checked = replace(check_change(verifier, reported), doubt="installed")
         [command] = [result.command for result in checked.verification.results.values()]
-        if not command.failure:
+        outcome = checked.judge().outcome
+        if outcome.is_accepted:
             self._longest_pass_s = max(command.duration_s, self._longest_pass_s or 0)
 
-        if checked.judge().outcome is not Outcome.PASSED:
+        if outcome is not Outcome.PASSED:
             assessments = []
             for comparison in dict.fromkeys([since_reference, change]):
                 assessment = replace(checked, change=comparison).judge()

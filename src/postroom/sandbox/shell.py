@@ -109,9 +109,8 @@ class Shell:
 
     def execute(self, request: ExecuteRequest, observer: Observer) -> Execution:
         """Run any program; raise Interrupted, MissingTool or Unavailable."""
-        interruption = self.interruption()
-        if interruption:
-            raise Interrupted(interruption)
+        self.require_wanted()
+        interruption = None
 
         def is_interrupted() -> bool:
             nonlocal interruption
@@ -161,6 +160,11 @@ class Shell:
             service_port=stages.service_port,
         )
         return Execution(exit, refused, service_failure)
+
+    def require_wanted(self) -> None:
+        """Raise Interrupted if no further command is to run."""
+        if interruption := self.interruption():
+            raise Interrupted(interruption)
 
     def sanitize(self, text: str) -> str:
         """Return a text without secrets, and with paths that mean something on another machine."""

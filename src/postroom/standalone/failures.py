@@ -46,7 +46,7 @@ def find_unusable(checked: CheckedChange, test_commands: Collection[str]) -> dic
         if is_same and has_failed(alone, base=alone):
             unusable[name] = describe_failure(name, alone)
     only = dict.fromkeys(head.with_prerequisites(head.failures.keys() - unusable.keys(), list(head.results)), ())
-    on_base = checked.verifier.verify_base(base, only=only)
+    on_base = replace(checked.verifier, other_side=head.results).verify_base(base, only=only)
     for name, result in on_base.failures.items():
         lacks_tests = result.script in test_commands and has_stopped_at_linter(result)
         if name in head.failures and (lacks_tests or has_failed(result, base=result)):

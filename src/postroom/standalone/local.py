@@ -38,7 +38,7 @@ _LAST_COMMAND = "command"
 
 @dataclass(kw_only=True)
 class LocalCheck:
-    """One call of `postroom verify --local`. It writes nothing into the clone, and stores no result."""
+    """One call of `postroom verify --local`. It writes nothing into the clone."""
 
     clone: Repository
     options: VerifyOptions

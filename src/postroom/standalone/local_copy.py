@@ -1,20 +1,21 @@
 """The copy of a user's clone in which `postroom verify --local` and the checkers run the tests."""
 
-import posixpath
 from collections.abc import Callable, Container
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
+from postroom.core.repository import repository_name
 from postroom.git.files import delete
 from postroom.git.limits import some_of
 from postroom.git.repository import Repository
-from postroom.sandbox import secret_files, toolchain
+from postroom.sandbox import secret_files
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.progress import Progress
 from postroom.sandbox.redaction import Redactor, find_in_command
 from postroom.sandbox.shell import Shell
 from postroom.sandbox.unconfined import Unconfined
+from postroom.standalone.local_environment import describe_clone, describe_shared, is_settings_file
 from postroom.standalone.local_variables import find_redirected_installs, variables_for_copy
 from postroom.standalone.transcript import Transcript
 from postroom.verify.environment.copied_workspace import CopiedWorkspace
@@ -43,15 +44,7 @@ class LocalCopy:
         self._variables = variables_for_copy(self.installed, self.workspace)
 
     def describe_environment(self) -> str:
-        """Return a digest that changes with the clone's ignored files, and with the packages outside of it."""
-        entries = self._variables.get("PATH", "").split(":")
-        outside = [entry for entry in entries if not Path(entry).is_relative_to(self._folder)]  # it may not exist yet
-        changed_at = {}
-        for folder in toolchain.list_package_folders(self._variables | {"PATH": ":".join(outside)}):
-            if not folder.is_relative_to(self._folder):
-                with suppress(OSError):
-                    changed_at[str(folder)] = folder.stat().st_mtime_ns
-        return digest(self.installed.versions, changed_at)
+        return describe_clone(self.installed, self.workspace, self._variables)
 
     def build_verifier(
         self,
@@ -80,7 +73,10 @@ class LocalCopy:
             workspace=self.workspace,
             source=self.source,
             shell=shell,
-            results=Results(self._folder, is_shared=False),
+            results=Results(Path(sandbox.data), expires_at_once=True),
+            environment=digest(
+                repository_name(origin), describe_shared(self.installed, self.workspace, self._variables)
+            ),
             history=History(Path(sandbox.data), origin, recipe),
         )
 
@@ -95,7 +91,7 @@ class LocalCopy:
         if self.workspace.changed_meanwhile:
             paths = some_of(sorted(self.workspace.changed_meanwhile))
             warnings.append(f"changed in your clone during the check, and missing in some runs: {paths}")
-        for path in filter(_is_settings_file, self.installed.tops):  # the copy may lie here for long
+        for path in filter(is_settings_file, self.installed.tops):  # the copy may lie here for long
             file = self.workspace.area.root / path
             if file.is_file():
                 with suppress(OSError):  # a test may have locked its folder, which then expires with the copy
@@ -106,12 +102,8 @@ class LocalCopy:
 
 def read_secret_files(clone: Repository) -> dict[str, str]:
     """Return the secrets in the ignored `.env` files of a clone, or of a worktree and its clone, with their sources."""
-    settings = [path for path in filter(_is_settings_file, list_ignored(clone)) if (clone.folder / path).is_file()]
+    settings = [path for path in filter(is_settings_file, list_ignored(clone)) if (clone.folder / path).is_file()]
     secrets = secret_files.read(clone, copied=settings, commits=[], warnings=[])
     if clone.main_folder != clone.folder and (clone.main_folder / ".git").is_dir():
         secrets |= read_secret_files(Repository(clone.main_folder))
     return secrets
-
-
-def _is_settings_file(path: str) -> bool:
-    return posixpath.basename(path).startswith(".env")

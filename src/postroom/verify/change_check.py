@@ -56,7 +56,8 @@ def check_change(verifier: Verifier, change: ChangeToCheck, *, compare: bool = T
     """Run the checks on a change, and measure its lines if it is to be compared."""
     verifier.warm_caches(change.base.commit)
     measuring = replace(verifier, instruments=instruments_for(verifier, change) if compare else {})
-    return CheckedChange(change, verifier, measuring.verify_change(change.commit, keep_edits=False), compare)
+    verification = measuring.verify_change(change.commit, keep_edits=False, base=change.base.commit if compare else "")
+    return CheckedChange(change, verifier, verification, compare)
 
 
 def instruments_for(verifier: Verifier, change: ChangeToCheck) -> Instruments:

@@ -1,6 +1,7 @@
 """Remember on which trees of a repository a command has worked on this machine, and which tests have passed there.
 
-This never excuses a failure, and never replaces a run. It only shows that a failure on the base is not an old one.
+This never excuses a failure, and never replaces a run. It shows that a failure on the base is not an old one,
+and tells an agent what to expect of its check.
 """
 
 import json

@@ -202,6 +202,8 @@ class VerifierWorkspace(Protocol):
 
     is_clean: bool
     """Whether it has nothing but what the commit, `copy` and setup have made."""
+    is_disposable: bool
+    """Whether the next `checkout` removes what the checks have written."""
     is_set_up: bool
     """Whether the last `checkout` has kept a setup that holds for its commit."""
 

@@ -3,11 +3,13 @@
 import hashlib
 import json
 import time
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict
 from pathlib import Path
 
 from postroom.core.files import write_atomically
+from postroom.git.files import take_turn
 from postroom.verify.model import CheckResult, Verification
 
 KEEP_PASS_S = 14 * 86_400
@@ -18,28 +20,42 @@ KEEP_FAILURE_S = 3600
 class Results:
     """Stores results in one file for each key. Unless they are shared, new ones are only kept in this object."""
 
-    def __init__(self, data: Path, *, is_shared: bool = True) -> None:
+    def __init__(self, data: Path, *, is_shared: bool = True, expires_at_once: bool = False) -> None:
+        """If they depend on all of the machine, the results of others count only as expired ones."""
         self._folder = data / "results"
         self._is_shared = is_shared
-        self._own: dict[str, Verification] = {}
+        self._expires_at_once = expires_at_once
+        self._own: dict[str, Verification | None] = {}
 
     def get(self, key: str) -> Verification | None:
-        if key not in self._own and (verification := self._read(key, is_expired=False)):
+        if key not in self._own and not self._expires_at_once and (verification := self._read(key, is_expired=False)):
             self.hold(key, verification)
         return self._own.get(key)
 
     def get_expired(self, key: str) -> Verification | None:
-        """Return a failure that counts only if it is seen again."""
+        """Return a result that counts only if its failures are seen again."""
         return None if self.get(key) else self._read(key, is_expired=True)
 
-    def hold(self, key: str, verification: Verification) -> None:
-        """Keep a result valid for as long as this object is in use."""
+    def hold(self, key: str, verification: Verification | None) -> None:
+        """Keep a result valid, or with None invalid, for as long as this object is in use."""
         self._own[key] = verification
 
     def put(self, key: str, verification: Verification) -> None:
         self._own[key] = verification
         if self._is_shared:
             self._write(key, verification)
+
+    @contextmanager
+    def take_turn(self, key: str, *, while_waiting: Callable[[], None]) -> Iterator[None]:
+        """Wait for another process that is about to store the same results. Its lock ends if it is killed."""
+        lock = self._folder / f"{key}.lock"
+        with ExitStack() as stack:
+            with suppress(OSError):  # then the checks only run twice
+                if self._is_shared:
+                    self._folder.mkdir(0o700, exist_ok=True)
+                    lock.touch()
+                    stack.enter_context(take_turn([lock], while_waiting=while_waiting))
+            yield
 
     def _read(self, key: str, *, is_expired: bool) -> Verification | None:
         with suppress(OSError, ValueError):
@@ -63,7 +79,7 @@ class Results:
                 (self._folder / key).unlink()  # an earlier pass no longer holds
             return
         with suppress(OSError):  # a full disk only costs another check
-            self._folder.mkdir(exist_ok=True)
+            self._folder.mkdir(0o700, exist_ok=True)
             write_atomically(self._folder / key, json.dumps(asdict(verification)))
             for file in self._folder.iterdir():
                 if file.stat().st_mtime < time.time() - KEEP_PASS_S:

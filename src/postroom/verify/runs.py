@@ -5,16 +5,20 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import NamedTuple
 
-from postroom.verify.execution.executor import Selection
 from postroom.verify.model import CheckResult
 from postroom.verify.watching.watch import Sample
+
+Selection = Mapping[str, Sequence[str]]
+"""The checks to run by name, each with the test files to run, or none for all its tests."""
 
 
 class Tree(StrEnum):
     """What a run checks. The value is its name in logs and reports."""
 
     CHANGE = "the change"
+    FAILING_FILES = "the failing test files"
     BASE = "the base"
+    RENEWAL = "the tests of the base that fail on either side"
     PAST_OLD_FAILURES = "the change, going on after the old failures"
     AGAIN = "the change, again after the base"
     COVERAGE_OF_FILES = "some test files, with coverage"
@@ -26,11 +30,16 @@ class Tree(StrEnum):
     CONTROL = "the change, with only the changed test files"
     BROKEN = "deliberately broken code"
     COMMENTED = "the change, with a comment added"
+    EARLIER_STEP = "an earlier step"
+    EARLIER_TESTS = "the change with an earlier step's tests"
+    WITHOUT_LINES = "an earlier step without some of its lines"
 
 
 REASONS = {
     Tree.CHANGE: "to get the verdict, and the lines that run",
+    Tree.FAILING_FILES: "to rule out that they are flaky",
     Tree.BASE: "to tell old failures from new ones, and to find lost tests",
+    Tree.RENEWAL: "to see whether its stored result still holds",
     Tree.PAST_OLD_FAILURES: "to see whether an old failure hides a new one",
     Tree.AGAIN: "to rule out that another process has caused the failure",
     Tree.COVERAGE_OF_FILES: "to measure the lines, which the first run could not",
@@ -42,6 +51,9 @@ REASONS = {
     Tree.CONTROL: "to rule out that they have failed only for lack of the other tests",
     Tree.BROKEN: "to see whether the checks can fail at all",
     Tree.COMMENTED: "to see whether the command renews the builds and copies that the tests load",
+    Tree.EARLIER_STEP: "to see which of its tests have passed there",
+    Tree.EARLIER_TESTS: "to see whether they still pass as they were handed over",
+    Tree.WITHOUT_LINES: "to see whether its tests need the lines that are lost",
 }
 
 
@@ -59,6 +71,8 @@ class Run:
     """The files that fail as soon as they are loaded."""
     commented: Sequence[str] = ()
     """The files that end with a new comment."""
+    keeps_exit_code: bool = False
+    """Whether failed tests make their runner fail, so that the command may try them again."""
 
     @property
     def is_whole_repeat(self) -> bool:

@@ -93,7 +93,12 @@ class RunChecks:
         instruments = instruments_for(self._verifier, change) if compare else {}
         keeps_edits = keep_edits and not is_merge
         with gathering_alongside(self._verifier, change) if compare else nullcontext():
-            verification = self._placement.check(change.commit, keep_edits=keeps_edits, instruments=instruments)
+            verification = self._placement.check(
+                change.commit,
+                keep_edits=keeps_edits,
+                instruments=instruments,
+                base=change.base.commit if compare else "",
+            )
         self._checked[commit] = CheckedChange(change, self._placement.verifier_of(verification), verification, compare)
         if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")

@@ -23,6 +23,7 @@ class InPlaceWorkspace:
     """
 
     is_clean = False
+    is_disposable = False
 
     def __init__(
         self,

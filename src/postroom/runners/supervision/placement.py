@@ -54,14 +54,14 @@ class RunPlacement:
         clean = replace(self.clean, shell=shell)
         return RunPlacement(clean, lambda: clean, prepared=self._prepared, ignored=self.ignored, ahead_of=self)
 
-    def check(self, commit: str, *, keep_edits: bool, instruments: Instruments) -> Verification:
+    def check(self, commit: str, *, keep_edits: bool, instruments: Instruments, base: str = "") -> Verification:
         tree = self.clean.git.tree_of(commit)
         result = self._checked_ahead.pop(tree, None)
         if result and not (keep_edits and result.edits):
             self.clean.shell.log.announce("using the results of the agent's `verify`, since its files are the same")
             return result
         measuring = replace(self.clean, instruments=instruments)
-        result = measuring.verify_change(commit, keep_edits=keep_edits)
+        result = measuring.verify_change(commit, keep_edits=keep_edits, base=base)
         if self._ahead_of:
             self._ahead_of._checked_ahead[tree] = result
         return result
@@ -114,10 +114,10 @@ class InPlacePlacement(RunPlacement):
     def preferred(self) -> Verifier:
         return self.in_place
 
-    def check(self, commit: str, *, keep_edits: bool, instruments: Instruments) -> Verification:
+    def check(self, commit: str, *, keep_edits: bool, instruments: Instruments, base: str = "") -> Verification:
         self.ignored.begin_check()
         measuring = replace(self.in_place, instruments=instruments)
-        result = measuring.verify_change(commit, keep_edits=keep_edits)
+        result = measuring.verify_change(commit, keep_edits=keep_edits, base=base)
         if not result.has_setup_error:
             return result
         clean_result = self._check_clean(commit, keep_edits=keep_edits)

@@ -4,6 +4,8 @@ import os
 from collections.abc import Mapping
 from pathlib import Path
 
+FOLDER = str(Path(__file__).parent)
+
 
 def redirect(variables: Mapping[str, str], *, clone: Path, workspace: Path) -> dict[str, str]:
     """Point search paths, such as NODE_PATH, at the workspace's files, and have Python do so for editable installs."""
@@ -19,5 +21,5 @@ def redirect(variables: Mapping[str, str], *, clone: Path, workspace: Path) -> d
         name: ":".join(map(move, value.split(":"))) if name.endswith(("PATH", "LIB", "GEMFILE")) else value
         for name, value in variables.items()
     }
-    python_path = ":".join(filter(None, [str(Path(__file__).parent), moved.get("PYTHONPATH")]))
+    python_path = ":".join(filter(None, [FOLDER, moved.get("PYTHONPATH")]))
     return moved | {"PYTHONPATH": python_path, "POSTROOM_CLONE": str(clone), "POSTROOM_WORKSPACE": str(workspace)}

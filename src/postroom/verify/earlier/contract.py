@@ -16,6 +16,7 @@ from postroom.verify.evidence.tally import Tally, Test
 from postroom.verify.execution.hangs import hang_limit_s
 from postroom.verify.model import Verification
 from postroom.verify.recipes.recipe import covers, is_test
+from postroom.verify.runs import Tree
 from postroom.verify.testing.model import SuiteReport
 
 
@@ -55,8 +56,8 @@ class Contracts:
     """Runs tests only where the results of the change's own checks, and the texts of the tests, leave a doubt."""
 
     def __init__(self, checked: CheckedChange, contents: Contents, steps: Steps) -> None:
-        self._verifier = checked.verifier
         self._verification = checked.judge().verification
+        self._verifier = replace(checked.verifier, other_side=self._verification.results)
         self._recipe = checked.verifier.recipe
         self._head = checked.change.commit
         self._contents = contents
@@ -116,21 +117,21 @@ class Contracts:
         doubtful = {test for test in doubtful if not any(map(self._on_head.passes, self._find_copies(test, commit)))}
         if not doubtful:
             return Breaches(set(), set())
-        before = self.run(commit, doubtful, name="an earlier step")
+        before = self.run(commit, doubtful, name=Tree.EARLIER_STEP)
         doubtful &= before.passing.keys()
         now = self._on_head.passing
         broken = {test for test in doubtful if len(now.get(test, ())) < len(before.passing[test])}
         broken -= {test for test in broken if self._has_moved(test, commit)}
         failing = broken & self._on_head.failing.keys()
         if to_run := (doubtful & edited) - broken:
-            mixed = self.run(self._with_tests_of(commit, steps), to_run, name="the change with an earlier step's tests")
+            mixed = self.run(self._with_tests_of(commit, steps), to_run, name=Tree.EARLIER_TESTS)
             failing |= {test for test in to_run if not before.passing[test] <= mixed.passing.get(test, set())}
         return Breaches(broken - failing, failing)
 
     def _find_failing_by_exit_code(self, tests: set[Declared], commit: str, steps: list[Step]) -> set[Declared]:
         if not tests:
             return set()
-        mixed = self.run(self._with_tests_of(commit, steps), tests, name="the change with an earlier step's tests")
+        mixed = self.run(self._with_tests_of(commit, steps), tests, name=Tree.EARLIER_TESTS)
         return set() if mixed.has_passed else tests
 
     def _list_tests(self, step: Step) -> set[Declared]:

@@ -15,6 +15,7 @@ from postroom.verify.earlier.contract import Contracts, Declared
 from postroom.verify.earlier.lines import LineSearch, Place, find_unexplained, list_places
 from postroom.verify.earlier.steps import Step, Steps, find_contained, find_present
 from postroom.verify.recipes.recipe import Recipe, is_test
+from postroom.verify.runs import Tree
 
 MAX_TRIED_PLACES = 8
 """Trying whether a step's tests need a lost place costs a run. With more of them, the agent is asked at once."""
@@ -194,7 +195,7 @@ class EarlierWork:
             return False
         old = self._git.read("cat-file", "blob", file.old.id) if file.old.is_file else b""
         without = commit_edited(self._git, step.commit, [place.path], lambda _, new: _undo(edit, old=old, new=new))
-        results = contracts.run(without, tests, name="an earlier step without some of its lines")
+        results = contracts.run(without, tests, name=Tree.WITHOUT_LINES)
         return not results.has_passed and not all(map(results.passes, tests))
 
 

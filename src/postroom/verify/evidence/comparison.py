@@ -155,7 +155,8 @@ class Comparison:
         for tally in (on_base, on_head):
             if not tally.is_whole or any(counts.error for counts in tally.tests.values()):
                 return False
-        if not (on_base.passed and on_head.failing):
+        fails_at_random = on_head.flaky and on_head.flaky <= on_base.failing | on_base.flaky
+        if not (on_base.passed and (on_head.failing or fails_at_random)):
             return False
         if has_many_failures(on_head) and not self.excuses_many:
             return False

@@ -52,6 +52,8 @@ class Facts:
     """Whether any other tree is checked."""
     is_kept_apart: bool = False
     """Whether the checks share no process, port or file with other commands."""
+    has_gone_on: bool = True
+    """Whether their commands have gone on after failed tests."""
     doubt: Doubt = None
     sources: Sequence[Source] = ()
     """The files whose lines are accounted for, without any measurement."""

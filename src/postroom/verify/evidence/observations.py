@@ -54,6 +54,9 @@ class Observations:
         for (tree, name), result in self.latest.items():
             if tree is Tree.PAST_OLD_FAILURES and result.is_watched and not result.has_passed:
                 results[name] = flaky.after(results[name], result)
+            elif tree is Tree.AGAIN and result.hides_failure and not results[name].has_passed:
+                command = results[name].command._replace(code=0, failure=result.command.failure)
+                results[name] = replace(results[name], command=command)  # the first run has held back the exit code
             elif tree is Tree.CONTROL:
                 results[name] = flaky.with_flaky_tests(results[name], seen_in=result)
         return replace(self.facts.head, results=results)

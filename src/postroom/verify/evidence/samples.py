@@ -54,8 +54,8 @@ class Sampler:
         if result:
             yield self._sample(self._affected_files | self._find_differing_files(result))
 
-    def join(self, without_fix: Run) -> Run:
-        """Let a run without the fix be the sample too, if its tree is the base with nothing but further tests."""
+    def join(self, without_fix: Run, *, stands_for_base: bool) -> Run:
+        """If the tree without the fix is the base with further tests, run only those, and let that be the sample."""
         facts = self._facts
         name = self._check.name
         has_edits = facts.old_paths or facts.changes.reformatted.intersection(facts.changes.tests)
@@ -65,8 +65,14 @@ class Sampler:
         changed = set(without_fix.only[name])
         spared = [case for case in self._cases if case.file in changed and not self._is_added(case)]
         is_narrowed = len(spared) >= MIN_SPARED_CASES
-        whole = self._affected_files - changed if is_narrowed else self._affected_files | changed
-        sample = self._sample(whole, filter(self._is_added, self._cases))
+        added = [case for case in self._cases if self._is_added(case)]
+        if stands_for_base:
+            whole = self._affected_files - changed if is_narrowed else self._affected_files | changed
+            sample = self._sample(whole, added)
+        elif is_narrowed and added and self._head.is_watched:
+            sample = self._select(set(), added)
+        else:
+            return without_fix
         return Run(Tree.WITHOUT_FIX, {**without_fix.only, **sample.only}, {**without_fix.samples, **sample.samples})
 
     def find_base(self, history: Sequence[FinishedRun]) -> SampledBase | None:
@@ -96,6 +102,9 @@ class Sampler:
             is_empty_file = case.function == case.file  # as Node reports one that exits before its tests
             if (case.outcome != "passed" or is_empty_file) and case.file in self._facts.changes.old_files:
                 cases.append(case)
+        return self._select(whole_files, cases)
+
+    def _select(self, whole_files: set[str], cases: Sequence[Case]) -> Run:
         whole_files = whole_files | {case.file for case in cases if case.function == case.file}
         functions: dict[str, list[str]] = {}
         for file, function in sorted({(case.file, case.function) for case in cases if case.file not in whole_files}):

@@ -12,7 +12,7 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.model import CommandResult
 from postroom.sandbox.shell import Shell
 from postroom.verify.execution import flaky
-from postroom.verify.execution.repeats import mentions_hooks
+from postroom.verify.execution.repeats import MAX_REPEATED_FILES, has_failed_again, mentions_hooks
 from postroom.verify.model import CheckResult, Instrument
 from postroom.verify.recipes.recipe import needs_of
 from postroom.verify.testing import linters, reports
@@ -23,9 +23,6 @@ from postroom.verify.testing.report_files import ConventionalReports
 from postroom.verify.watching.records import Recording, read_records, read_snapshots
 from postroom.verify.watching.stamps import void_stamps
 from postroom.verify.watching.watch import REPORT_FILE, Sample, Watch, WatchRequest, open_watch
-
-MAX_REPEATED_FILES = 10
-"""More failing files than these are no accident, so the others are not run again."""
 
 
 class CheckCommand:
@@ -85,13 +82,11 @@ class CheckCommand:
 
         Their runner then keeps its exit code, since the command may ignore that, or try the tests again.
         """
-        failed = _list_failed(result)
-        files = sorted({file for file, _ in failed if file})[:MAX_REPEATED_FILES]
+        files = sorted({file for file, _, _ in flaky.count_failures(result) if file})[:MAX_REPEATED_FILES]
         plain = CheckCommand(
             self._check, self._shell, tracked=self._paths.tracked, test_files=files, keeps_exit_code=True
         ).run(step)
-        expected = {(file, function) for file, function in failed if file in files}
-        is_same = not plain.has_passed and expected <= _list_failed(plain)
+        is_same = has_failed_again(result, plain, files)
         if is_same and not result.command.refusal:  # the shell explains only a failure whose exit code it has seen
             result = replace(result, command=result.command._replace(refusal=plain.command.refusal))
         return replace(result, is_repeated=is_same, is_doubtful=not is_same)
@@ -108,7 +103,8 @@ class CheckCommand:
         if command.stage != "command":
             script = self._check.prepare if command.stage == "prepare" else ""
             return CheckResult(step=command.stage, script=script, command=command)
-        result = CheckResult(step="check", script=without_report(self._script), command=command)
+        script = self._shell.redactor.text(without_report(self._script))  # the result is stored
+        result = CheckResult(step="check", script=script, command=command)
         if command.was_cut_off:
             return result
 
@@ -189,7 +185,13 @@ class CheckCommand:
         return result
 
     def _sanitize(self, cases: list[Case]) -> list[Case]:
-        return [case._replace(message=self._shell.sanitize(case.message)) if case.message else case for case in cases]
+        """A test may take its parameters from the variables."""
+        sanitized = []
+        for case in cases:
+            message = case.message and self._shell.sanitize(case.message)
+            parameters = case.parameters and self._shell.sanitize(case.parameters)
+            sanitized.append(case._replace(message=message, parameters=parameters))
+        return sanitized
 
 
 def _with_failure(result: CheckResult) -> CheckResult:
@@ -205,7 +207,3 @@ def _as_partial(result: CheckResult) -> CheckResult:
 
 def _files_of(report: SuiteReport) -> set[str]:
     return {case.file for case in report.cases} - {""}
-
-
-def _list_failed(result: CheckResult) -> set[tuple[str, str]]:
-    return {(file, function) for file, function, _ in flaky.count_failures(result)}

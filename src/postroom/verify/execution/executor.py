@@ -19,11 +19,11 @@ from postroom.verify.execution.check_command import CheckCommand
 from postroom.verify.execution.repeats import Repeat, choose_repeat
 from postroom.verify.model import CheckResult, Instrument, Verification, VerifierWorkspace
 from postroom.verify.recipes.recipe import Recipe, needs_of, relies_on
+from postroom.verify.runs import Selection as Selection
+from postroom.verify.runs import Tree
 from postroom.verify.testing.commands import without_report
 from postroom.verify.watching.watch import Sample
 
-Selection = Mapping[str, Sequence[str]]
-"""The checks to run by name, each with the test files to run, or none for all its tests."""
 Enclosure = Callable[[], AbstractContextManager[None]]
 """Is entered after setup, and left after the checks."""
 Instruments = Mapping[str, Instrument]
@@ -50,19 +50,27 @@ class RecipeExecutor:
     """Whether the command's own exit code decides, even if only some test files run."""
     check_limit_s: int | None = None
     """A shorter time limit for the checks. Setup keeps the usual one."""
+    other_side: Mapping[str, CheckResult] = field(default_factory=dict)
+    """The results with which this commit's will be compared. A failure that they have too is not repeated."""
 
     def run_to_end(
-        self, commit: str, *, name: str = "", only: Selection | None = None, keep_edits: bool = False
+        self,
+        commit: str,
+        *,
+        name: str = "",
+        only: Selection | None = None,
+        keep_edits: bool = False,
+        confirms: bool = True,
     ) -> Verification:
         """Like `run`, but failed tests stop no command, so that one run shows whether anything else is wrong.
 
         If the hooks may have caused a failure, a second run without their interference decides. In an agent's
         workspace, commands do stop: a wrapper such as make would remember there that the tests have passed.
         """
-        if not (self.workspace.is_clean or self.instruments):
+        if not (self.workspace.is_disposable or self.instruments):
             return self.run(commit, name=name, only=only, keep_edits=keep_edits)
-        going_on = replace(self, keeps_going=list(self._select(only)) if self.workspace.is_clean else ())
-        first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, confirms=True)
+        going_on = replace(self, keeps_going=list(self._select(only)) if self.workspace.is_disposable else ())
+        first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, confirms=confirms)
         doubtful = [check for check, result in first.results.items() if choose_repeat(result) is Repeat.WHOLE_CHECK]
         if not doubtful:
             return first
@@ -150,7 +158,7 @@ class RecipeExecutor:
         # Ignored files may keep a removed folder on the disk, where a tool would find its parent's project.
         if check.directory and not self.git("ls-tree", "--full-tree", commit, "--", check.directory):
             missing = CommandResult.without_directory(check.directory)
-            return CheckResult(step="check", script=without_report(check.command), command=missing)
+            return CheckResult(step="check", script=self.sanitize(without_report(check.command)), command=missing)
         check = self.recipe.as_run(check)
         command = CheckCommand(
             check,
@@ -163,8 +171,11 @@ class RecipeExecutor:
             keeps_exit_code=self.keeps_exit_code,
         )
         result = command.run(self._step_name("check", check, name))
-        if confirms and choose_repeat(result) is Repeat.FAILING_FILES:
-            return command.confirm(result, self._step_name("check", check, "the failing test files"))
+        other_side = self.other_side.get(check.name)
+        if other_side and other_side.command.refusal:  # only a repeat shows what the sandbox refuses here
+            other_side = None
+        if confirms and choose_repeat(result, other_side=other_side) is Repeat.FAILING_FILES:
+            return command.confirm(result, self._step_name("check", check, Tree.FAILING_FILES))
         return result
 
     def _select(self, only: Selection | None) -> Selection:

@@ -72,6 +72,8 @@ def resolve_doubt(doubtful: CheckResult, plain: CheckResult) -> CheckResult:
 
 def after_repeat(first: CheckResult, second: CheckResult) -> CheckResult:
     """Like `best_of`, unless the second run has left out a failing file, as a wrapper's cache does."""
+    if first.is_watched:
+        return resolve_doubt(first, second)
     failed = {case.file for case in _cases(first) if case.outcome in ("failed", "error")}
     if not failed <= {case.file for case in _cases(second)} | {""}:
         return first

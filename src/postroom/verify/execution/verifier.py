@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
 
@@ -10,13 +10,14 @@ from postroom.core.checks import Check
 from postroom.sandbox.isolation import Contacts
 from postroom.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.verify.environment.conditions import conditions_of, versions_of
-from postroom.verify.execution import flaky
+from postroom.verify.execution import flaky, renewal
 from postroom.verify.execution.executor import RecipeExecutor, Selection
 from postroom.verify.execution.repeats import Repeat, choose_repeat
 from postroom.verify.history import History
 from postroom.verify.model import CheckResult, Verification
 from postroom.verify.recipes.recipe import Recipe, essence_of, needs_of
 from postroom.verify.results import Results, digest
+from postroom.verify.runs import Tree
 from postroom.verify.testing.linters import Diagnostic
 from postroom.verify.watching.watch import Sample
 
@@ -27,7 +28,11 @@ class Verifier(RecipeExecutor):
 
     results: Results
     history: History | None = None
-    """Only where the checks use the machine as it is, and store no results."""
+    """Only where the checks use the machine as it is."""
+    environment: str = ""
+    """A digest of the packages and variables, where the isolation has them under the paths of one copy."""
+    current: set[str] = field(default_factory=set)
+    """The keys of the results that were seen since the last check of a change began."""
 
     def past_failed_tests(self, results: Mapping[str, CheckResult]) -> "Verifier":
         """Return a verifier in which failed tests do not stop the checks that have some in these results.
@@ -52,11 +57,12 @@ class Verifier(RecipeExecutor):
         """Return the results for a commit's tree, and run the checks that have none. The log calls it `name`."""
         return self._complete(commit, only, lambda missing: self.run(commit, name=name, only=missing))
 
-    def verify_change(self, commit: str, *, keep_edits: bool) -> Verification:
-        """Check the commit that is to be judged.
+    def verify_change(self, commit: str, *, keep_edits: bool, base: str = "") -> Verification:
+        """Check the commit that is to be judged, and perhaps compared with a `base`.
 
         A stored result counts only if it is a pass in a clean checkout, after the same earlier checks.
         """
+        self.current.clear()
         entries = self._read_entries(commit, None)
         needs_own_setup = self.workspace.needs_own_setup(commit, self.recipe)
         if needs_own_setup:
@@ -77,10 +83,12 @@ class Verifier(RecipeExecutor):
 
         if needs_own_setup and not self.workspace.has_own_setup(commit):
             self.workspace.forget_setup()
-        now = self.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits)
+        confirms = self.shell.isolation.keeps_apart or not base  # otherwise the plan does, after the base has run
+        comparing = replace(self, other_side=self.find_earlier(base) if base else {})
+        now = comparing.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits, confirms=confirms)
         if missing != names and _list_problems(now) != _list_problems(earlier):  # the other checks may be the cause
             missing = names
-            now = self.run_to_end(commit, keep_edits=keep_edits)
+            now = comparing.run_to_end(commit, keep_edits=keep_edits, confirms=confirms)
         results = dict(now.results)
         for name in results.keys() & entries.keys():
             results[name] = flaky.after(earlier.results[name], results[name])
@@ -90,20 +98,24 @@ class Verifier(RecipeExecutor):
         return verification
 
     def verify_base(self, commit: str, *, only: Selection | None = None) -> Verification:
-        """Run whole checks on the base. Failed tests must be seen twice, since later evidence builds on them."""
-        for check in self._select(only):
-            self._renew_failure(commit, check)
-        self._complete(commit, only, lambda missing: self.run_to_end(commit, name="the base", only=missing))
-        return self.verify_twice(commit, name="the base", only=only)
+        """Return the results of whole checks on the base, whose failures have to be seen twice or on both sides."""
+        keys = [self.key(commit, check.name) for check in self.recipe.checks]
+        with self.results.take_turn(digest(keys), while_waiting=self.shell.require_wanted):
+            for check in self._select(only):
+                self._renew(commit, check)
+            going_on = self.past_failed_tests(self.other_side)
+            self._complete(commit, only, lambda missing: going_on.run_to_end(commit, name=Tree.BASE, only=missing))
+            return self.verify_twice(commit, name=Tree.BASE, only=only)
 
     def verify_twice(self, commit: str, *, name: str, only: Selection | None = None) -> Verification:
         """Like `verify`, but a failure that may be flaky counts only if a second run shows it too."""
         first = self.verify(commit, name=name, only=only)
-        unconfirmed = [
-            check
-            for check, result in first.failures.items()
-            if choose_repeat(result, is_reference=True) is not Repeat.NOTHING
-        ]
+        unconfirmed = []
+        for check, result in first.failures.items():
+            may_have_stopped = not (result.is_runner_alone or self._select(only)[check])  # the repeat goes on
+            other_side = None if may_have_stopped else self.other_side.get(check)
+            if choose_repeat(result, is_reference=True, other_side=other_side) is not Repeat.NOTHING:
+                unconfirmed.append(check)
         if not unconfirmed:
             return first
         again = self._with_prerequisites(unconfirmed, first, only)
@@ -132,28 +144,55 @@ class Verifier(RecipeExecutor):
         """Return the results of those checks that have one for a commit's tree."""
         return self._join(self._read_entries(commit, only).values())
 
+    def find_earlier(self, commit: str) -> dict[str, CheckResult]:
+        """Return the stored results for a commit's tree, also those that have expired."""
+        results = {}
+        for check in self.recipe.checks:
+            key = self.key(commit, check.name)
+            if entry := self.results.get(key) or self.results.get_expired(key):
+                [results[check.name]] = entry.results.values()
+        return results
+
     def store(self, commit: str, verification: Verification, only: Selection | None = None) -> None:
         selection = self._select(only)
         follows = self._list_predecessors(verification)
         for name, result in verification.results.items():
             earlier = self._list_earlier_checks(name)
             entry = replace(verification, results={name: result}, follows=follows[name], earlier_checks=earlier)
-            self.results.put(self.key(commit, name, selection[name]), entry)
+            key = self.key(commit, name, selection[name])
+            self.results.put(key, entry)
+            self.current.add(key)
 
-    def _renew_failure(self, commit: str, check: str) -> None:
-        """Let an expired failure count again if its test files still fail in the same way."""
+    def _renew(self, commit: str, check: str) -> None:
+        """Keep a stored result of the base only if the tests on which a verdict would rest still do the same.
+
+        In the sandbox, nothing else can have changed them, so only an expired result is in doubt.
+        """
         key = self.key(commit, check)
-        entry = self.results.get_expired(key)
+        on_change = None if self.shell.isolation.keeps_apart else self.other_side.get(check)
+        entry = self.results.get(key)
+        if entry and (key in self.current or not on_change):
+            return
+        entry = entry or self.results.get_expired(key)
         if not entry:
             return
-        [old] = entry.results.values()
-        failures = flaky.count_failures(old)
-        files = sorted({file for file, _, _ in failures})
-        if not (old.is_watched and old.is_runner_alone and files and all(files)):
+        [stored] = entry.results.values()
+        sample = renewal.choose_tests(stored, on_change)
+        if sample is None or not self._still_holds(commit, check, stored, sample):
+            self.results.hold(key, None)
             return
-        now = self.verify(commit, name="the failing test files of the base", only={check: files})
-        if flaky.count_failures(now.results[check]) == failures:
-            self.results.hold(key, entry)
+        self.results.hold(key, replace(entry, results={check: replace(stored, is_repeated=not stored.has_passed)}))
+        self.current.add(key)
+
+    def _still_holds(self, commit: str, check: str, stored: CheckResult, sample: Sample) -> bool:
+        """A step is compared with two bases. If both have the same failures, one run shows the machine for both."""
+        key = digest(check, sample, sorted(flaky.count_failures(stored).items()))
+        if sample and key not in self.current:
+            now = replace(self, samples={check: sample}).run(commit, name=Tree.RENEWAL, only={check: list(sample)})
+            if not renewal.still_holds(stored, now.results[check], sample):
+                return False
+            self.current.add(key)
+        return True
 
     def _complete(self, commit: str, only: Selection | None, run: Callable[[Selection], Verification]) -> Verification:
         stored = self.stored(commit, only)
@@ -208,7 +247,7 @@ class Verifier(RecipeExecutor):
 
     @cached_property
     def _conditions(self) -> str:
-        return digest(conditions_of(self.shell.isolation), self.shell.isolation.packages)
+        return self.environment or digest(conditions_of(self.shell.isolation), self.shell.isolation.packages)
 
 
 def _list_problems(verification: Verification) -> dict[str, list[Diagnostic]]:

@@ -11,12 +11,12 @@ from postroom.verify.evidence import blindness
 from postroom.verify.evidence.comparison import Comparison
 from postroom.verify.evidence.judgement import judge_check
 from postroom.verify.evidence.observations import Observations
+from postroom.verify.evidence.samples import Sampler
 from postroom.verify.evidence.tally import Tally
-from postroom.verify.execution.check_command import MAX_REPEATED_FILES
-from postroom.verify.execution.executor import Selection
+from postroom.verify.execution.repeats import MAX_REPEATED_FILES, Repeat, choose_repeat, has_failed_again
 from postroom.verify.outcome import Outcome
 from postroom.verify.recipes.recipe import covers
-from postroom.verify.runs import Run, Tree, find_finished
+from postroom.verify.runs import Run, Selection, Tree, find_finished
 
 
 def next_run(seen: Observations, *, wants_evidence: bool) -> Run | None:
@@ -35,8 +35,8 @@ def _list_runs(seen: Observations, *, wants_evidence: bool) -> Iterator[Run]:
     if not (facts.compare and facts.head.results):
         return
     yield from _explain_failures(seen)
-    if not facts.is_kept_apart:
-        for name in facts.head.failures:
+    for name, result in facts.head.failures.items():
+        if not facts.is_kept_apart or choose_repeat(result) is Repeat.FAILING_FILES:
             yield from _confirm_failure(seen, name)
     if seen.failed:
         yield from _compare_with_base(seen)
@@ -61,7 +61,7 @@ def _explain_failures(seen: Observations) -> Iterator[Run]:
     """
     head = seen.facts.head
     yield _on_whole_base(seen, [*head.failures, *_list_gaps(seen)])
-    if head.is_clean:  # there the commands have gone on after failed tests
+    if seen.facts.has_gone_on:
         return
     for name, result in head.failures.items():
         if result.is_runner_alone:  # nothing has stopped its command
@@ -78,7 +78,7 @@ def _list_gaps(seen: Observations) -> list[str]:
 def _confirm_failure(seen: Observations, name: str) -> Iterator[Run]:
     """Before the change is blamed, see its failure again after the base. Another process may have held a port.
 
-    The failing files are enough if one of their tests fails again. Otherwise the whole check decides.
+    The failing files are enough if the same cases fail again. Otherwise the whole check decides.
     """
     comparison = seen.comparisons[name]
     result = comparison.head.result
@@ -92,13 +92,13 @@ def _confirm_failure(seen: Observations, name: str) -> Iterator[Run]:
     files = sorted({test.file for test in failing} - {""})[:MAX_REPEATED_FILES]
     if files and result.is_watched:
         needed: Selection = dict.fromkeys(seen.head.with_prerequisites([name], order), ())
-        narrowed = Run(Tree.AGAIN, {**needed, name: files})
+        narrowed = Run(Tree.AGAIN, {**needed, name: files}, keeps_exit_code=True)
         yield narrowed
         again = find_finished(seen.history, narrowed).results.get(name)
-        counted = seen.facts.count(again.report) if again and again.report else None
-        if counted and failing & (counted.failing | counted.unloaded_files):
+        if again and has_failed_again(result, again, files):
             return
-    yield Run(Tree.AGAIN, dict.fromkeys(order[: order.index(name) + 1], ()))  # an earlier check may be the cause
+    checks = order[: order.index(name) + 1]  # an earlier one may be the cause
+    yield Run(Tree.AGAIN, dict.fromkeys(checks, ()), keeps_exit_code=not comparison.old_failures)
 
 
 def _compare_with_base(seen: Observations) -> Iterator[Run]:
@@ -150,9 +150,9 @@ def _try_without_fix(seen: Observations) -> Iterator[Run]:
     if facts.edited_support:
         only = {name: _with_dependent_tests(files, seen.comparisons[name]) for name, files in only.items()}
     run = Run(Tree.WITHOUT_FIX, only)
-    for name in only:
-        if sampler := seen.samplers.get(name):
-            run = sampler.join(run)
+    for check in facts.recipe.checks:
+        if check.name in only:
+            run = Sampler(check, facts).join(run, stands_for_base=check.name in seen.samplers)
     yield run
     yield _control_for(run, seen)
 

@@ -40,12 +40,13 @@ def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *,
         head=replace(head, results=reveal(head.results)),
         compare=compare,
         is_kept_apart=verifier.shell.isolation.keeps_apart,
+        has_gone_on=verifier.workspace.is_disposable,
         changes=changes,
         diff=DiffReading(changes, verifier.recipe),
         has_fix=changes.has_fix(),
         sources=read_changed_sources(verifier, change, changes),
         renames=read_diff(verifier.git, base, change.commit) if has_red_linter else [],
-        stored_on_base=list(verifier.stored(base).results) if compare else [],
+        stored_on_base=_list_stored(verifier, base) if compare else [],
         passed_on_base=_recall(verifier, base) if compare else {},
         notes=[*_about_recipe(verifier, head), *about_submodules(changes)]
         if compare
@@ -63,8 +64,11 @@ def read_changed_sources(verifier: Verifier, change: ChangeToCheck, changes: Cha
 
 def perform(run: Run, verifier: Verifier, facts: Facts) -> FinishedRun:
     """Evidence never blocks, so a tree that cannot be checked out is only noted."""
+    verifier = replace(
+        verifier, samples=run.samples, keeps_exit_code=run.keeps_exit_code, other_side=facts.head.results
+    )
     try:
-        return FinishedRun(run, reveal(_run(run, replace(verifier, samples=run.samples), facts)))
+        return FinishedRun(run, reveal(_run(run, verifier, facts)))
     except OSError as error:
         if any(message in str(error) for message in FULL_DISK):
             raise
@@ -97,6 +101,12 @@ def _passes_of(tree: TreeResult, old_failures: Collection[Test]) -> Passes:
     )
 
 
+def _list_stored(verifier: Verifier, commit: str) -> list[str]:
+    """An expired pass needs no run, unless the change does worse."""
+    passes = [name for name, result in verifier.find_earlier(commit).items() if result.has_passed]
+    return list(dict.fromkeys([*verifier.stored(commit).results, *passes]))
+
+
 def _recall(verifier: Verifier, commit: str) -> dict[str, Passes]:
     if not verifier.history:
         return {}
@@ -115,7 +125,8 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
         return verifier.verify(commit, name=run.tree, only=run.only).results
 
     results = facts.head.results
-    verifier = verifier.past_failed_tests({name: results[name] for name, files in run.only.items() if not files})
+    if not run.keeps_exit_code:
+        verifier = verifier.past_failed_tests({name: results[name] for name, files in run.only.items() if not files})
     if run.tree is Tree.AGAIN:
         return verifier.verify_again(commit, name=run.tree, only=run.only).results
     if run.tree in (Tree.COVERAGE, Tree.COVERAGE_OF_FILES):
