@@ -81,7 +81,7 @@ def test_a_page_shows_what_happens(page, reader, request):
 def test_the_readmes_team_leaves_a_branch_that_passes_in_a_fresh_clone(reader):
     make_shop(reader)
     reader.follow(read_way_in("A team in your terminal"))
-    assert "3 passed" in reader.run("git clone -qb gift-cards shop fresh; cd fresh; pytest -q")
+    assert "3 passed" in reader.run("git clone -q shop fresh; cd fresh; pytest -q")
 
 
 @pytest.mark.journey
