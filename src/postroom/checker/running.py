@@ -191,7 +191,8 @@ class CheckRunner:
         if outcome is not Outcome.PASSED:
             assessments = []
             for comparison in dict.fromkeys([since_reference, change]):
-                assessment = replace(checked, change=comparison).judge()
+                compared = checked if comparison == reported else replace(checked, change=comparison)
+                assessment = compared.judge()
                 if assessment.outcome is Outcome.FAILED:
                     return Result(outcome=Outcome.FAILED, report=assessment.report())
                 assessments.append(assessment)
