@@ -148,6 +148,10 @@ class Answers:
 
 
 def _as_json(judgement: Judgement) -> dict[str, Any]:
-    answer = judgement._asdict() | {"work": asdict(judgement.work)}
-    del answer["findings"]  # they are part of the report
-    return answer
+    return {
+        "work": asdict(judgement.work),
+        "text": judgement.text,
+        "is_refused": judgement.is_refused,
+        "question": judgement.question,
+        "topics": list(judgement.topics),
+    }

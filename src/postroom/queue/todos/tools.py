@@ -9,6 +9,7 @@ from pydantic import Field
 from postroom.agents.identity.tools import Caller
 from postroom.core.fields import Id
 from postroom.core.http.mcp import answer, provide
+from postroom.core.http.short_answers import OLD_FAILURES
 from postroom.queue.todos import scope
 from postroom.queue.todos.model import Claimed, State
 from postroom.queue.todos.requests import Claim, Lease, LeaseId, Outcome, Screenshots, Text, TodoFilter
@@ -18,9 +19,12 @@ STILL_CHECKING = (
     "Your work is still being checked, so the todo is not done yet. End your turn, and do not ask again. "
     "Postroom completes the todo if the check passes, and writes to you if it fails."
 )
-OWN = {"assignee", "Todo.owner", "created_at", "old_failures"}
-CLAIMED = {"queue", "title", "payload", "result", "note", "lease_id", "created_by", "repository", "attempts"}
-CLAIMED |= {"questions", "after", "merge_command", "agent", "directory", "assignee", "owner", "created_at"}
+KNOWN_AT_CLAIM = {"assignee", "Todo.owner", "created_at", OLD_FAILURES}
+"""What a claim need not tell an agent program. Its `check` names the old failures."""
+KNOWN_FROM_CLAIM = {
+    "queue", "title", "payload", "result", "note", "lease_id", "created_by", "repository", "attempts", "questions",
+    "after", "merge_command", "agent", "directory", "assignee", "owner", "created_at",
+}  # fmt: skip
 Service = Annotated[Todos, provide(Todos)]
 
 
@@ -42,7 +46,7 @@ async def _finish(todos: Todos, caller: Caller, outcome: Outcome) -> CallToolRes
             notice = f"{STILL_CHECKING} {todo.work.summary}".strip()
             return answer(Proposed(id=todo.id, state=todo.state, proposed="done", notice=notice))
     if not caller.run:
-        return answer(todo, known=CLAIMED)
+        return answer(todo, known=KNOWN_FROM_CLAIM)
     notice = "Recorded. End your turn now with a short summary. The todo stays claimed until your work is saved"
     notice += " and all checks have passed. You will be told if one fails." if outcome.outcome == "done" else "."
     if outcome.screenshots:
@@ -61,18 +65,18 @@ async def claim_next(
     caller.check_not_run()
     wanted = Claim(queues=tuple(queues or ()), wait_s=wait_s, claim_key=claim_key)
     held = await todos.held(caller)
-    return answer(Claimed(await todos.claim_next(caller, wanted), held), known=OWN)
+    return answer(Claimed(await todos.claim_next(caller, wanted), held), known=KNOWN_AT_CLAIM)
 
 
 async def claim(todos: Service, caller: Caller, id: Id) -> CallToolResult:
     """Claim a todo by id."""
     caller.check_not_run()
-    return answer(await todos.claim(caller, id), known=OWN)
+    return answer(await todos.claim(caller, id), known=KNOWN_AT_CLAIM)
 
 
 async def heartbeat(todos: Service, caller: Caller, id: Id, lease_id: LeaseId) -> CallToolResult:
     """Renew your lease. Any other call does that too."""
-    return answer(await todos.leases.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)), known=CLAIMED)
+    return answer(await todos.leases.heartbeat_one(caller, Lease(id=id, lease_id=lease_id)), known=KNOWN_FROM_CLAIM)
 
 
 async def complete(
