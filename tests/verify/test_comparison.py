@@ -61,6 +61,8 @@ def brief(findings):
         ("a b!", "a b-", "check_passes, dropped_failures b"),
         ("a b!", "a", "check_passes, dropped_failures b"),
         ("a :b! :b", "a :b :b!", "check_fails b"),
+        ("a :b :b! :b", "a :b :b! :b", "check_excused, old_failures b"),  # the rows of a table with one title
+        ("a :b! :b", "a :b! :b :b", "check_fails b"),  # a new row may have taken its place
         ("zero old:b!", "zero! old:b", "check_fails zero, new_failures zero, mended_tests b"),
         ("a b!", "a b! c!", "check_fails b c, new_failures c, old_failures b"),
         ("a c b!", "a c- b!", "check_excused, old_failures b, skipped_tests c"),

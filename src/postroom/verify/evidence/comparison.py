@@ -116,8 +116,11 @@ class Comparison:
         for test in on_head.failing:
             before = on_base[test]
             now = on_head[test]
-            may_be_other_cases = before.passed and (now.is_ambiguous or now.failing - before.failing)
-            if now.signatures <= before.signatures and not may_be_other_cases:
+            has_same_cases = now.failing <= before.failing
+            if now.is_ambiguous:  # as with `it.each` and a fixed title
+                has_same_rows = now.total == before.total and not self.is_edited(test)
+                has_same_cases &= has_same_rows and now.positions <= before.positions
+            if now.signatures <= before.signatures and (has_same_cases or not before.passed):
                 tests.add(test)
         return tests
 

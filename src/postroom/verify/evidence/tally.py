@@ -30,6 +30,8 @@ class Counts:
     skipped: int = 0
     failing: set[str] = field(default_factory=set)
     """The parameters with which it does not pass."""
+    positions: set[int] = field(default_factory=set)
+    """Where those cases stand among all of its cases."""
     first: str = ""
     message: str = ""
     """Those of its first failure."""
@@ -78,6 +80,7 @@ class Tally:
                     counts.first = case.parameters
                     counts.message = case.message
                 counts.failing.add(case.parameters)
+                counts.positions.add(counts.total)
                 counts.signatures[signature(case.message)] += 1
                 if case.outcome == "error" or failures.is_missing_api(case.message, test_file=test.file):
                     counts.lacking_api += 1
