@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cache, cached_property
 from itertools import takewhile
 
 from postroom.core.checks import Check
@@ -100,7 +100,13 @@ class Verifier(RecipeExecutor):
     def verify_base(self, commit: str, *, only: Selection | None = None) -> Verification:
         """Return the results of whole checks on the base, whose failures have to be seen twice or on both sides."""
         keys = [self.key(commit, check.name) for check in self.recipe.checks]
-        with self.results.take_turn(digest(keys), while_waiting=self.shell.require_wanted):
+        announce_once = cache(self.shell.log.announce)
+
+        def wait() -> None:
+            announce_once("waiting for another check of the same base")
+            self.shell.require_wanted()
+
+        with self.results.take_turn(digest(keys), while_waiting=wait):
             for check in self._select(only):
                 self._renew(commit, check)
             going_on = self.past_failed_tests(self.other_side)
