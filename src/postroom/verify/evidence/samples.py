@@ -10,7 +10,7 @@ from postroom.core.checks import Check
 from postroom.verify.coverage.languages import grammar_of, language_of
 from postroom.verify.evidence.facts import Facts
 from postroom.verify.evidence.imports import Imports
-from postroom.verify.evidence.tally import Test
+from postroom.verify.evidence.tally import Tally, Test
 from postroom.verify.model import CheckResult
 from postroom.verify.recipes.recipe import covers
 from postroom.verify.runs import FinishedRun, Run, Tree, find_finished
@@ -54,26 +54,34 @@ class Sampler:
         if result:
             yield self._sample(self._affected_files | self._find_differing_files(result))
 
-    def join(self, without_fix: Run, *, stands_for_base: bool) -> Run:
-        """If the tree without the fix is the base with further tests, run only those, and let that be the sample."""
-        facts = self._facts
-        name = self._check.name
-        has_edits = facts.old_paths or facts.changes.reformatted.intersection(facts.changes.tests)
-        has_other_changes = has_edits or facts.test_tools or not facts.reported.issuperset(facts.changes.tests)
-        if has_other_changes or self._check.only or self._languages != {"python"}:  # elsewhere, `it.only` hides tests
+    def join(self, without_fix: Run) -> Run:
+        """Let a run without the fix be the sample too, if its tree is the base with nothing but further tests."""
+        if not self._only_adds_tests:
             return without_fix
-        changed = set(without_fix.only[name])
+        changed = set(without_fix.only[self._check.name])
         spared = [case for case in self._cases if case.file in changed and not self._is_added(case)]
         is_narrowed = len(spared) >= MIN_SPARED_CASES
-        added = [case for case in self._cases if self._is_added(case)]
-        if stands_for_base:
-            whole = self._affected_files - changed if is_narrowed else self._affected_files | changed
-            sample = self._sample(whole, added)
-        elif is_narrowed and added and self._head.is_watched:
-            sample = self._select(set(), added)
-        else:
+        whole = self._affected_files - changed if is_narrowed else self._affected_files | changed
+        return _combine(without_fix, self._sample(whole, filter(self._is_added, self._cases)))
+
+    def narrow(self, without_fix: Run, on_base: Tally) -> Run:
+        """Where the whole base is known, such a run needs only the added tests."""
+        cases = [case for case in self._cases if case.file in without_fix.only[self._check.name]]
+        on_head = self._facts.tallies[self._check.name]
+        grown = {test for test, counts in on_head.tests.items() if counts.total > on_base[test].total}
+        added = [case for case in cases if Test(case.file, case.function) in grown]
+        is_worth_it = added and len(cases) - len(added) >= MIN_SPARED_CASES
+        if not (is_worth_it and self._head.is_watched and self._only_adds_tests):
             return without_fix
-        return Run(Tree.WITHOUT_FIX, {**without_fix.only, **sample.only}, {**without_fix.samples, **sample.samples})
+        return _combine(without_fix, self._select(set(), added))
+
+    @property
+    def _only_adds_tests(self) -> bool:
+        """Only in Python, since elsewhere an added `it.only` hides other tests."""
+        facts = self._facts
+        has_edits = facts.old_paths or facts.changes.reformatted.intersection(facts.changes.tests)
+        has_other_changes = has_edits or facts.test_tools or not facts.reported.issuperset(facts.changes.tests)
+        return not (has_other_changes or self._check.only) and self._languages == {"python"}
 
     def find_base(self, history: Sequence[FinishedRun]) -> SampledBase | None:
         """Return None unless one of the runs can stand for the whole base, or none is needed."""
@@ -153,6 +161,10 @@ class Sampler:
         on_base += _count(sample.report.cases if sample.report else [])
         now = _count(self._cases)
         return {file for file, _ in (on_base - now) + (now - on_base)} & listed.keys()
+
+
+def _combine(without_fix: Run, sample: Run) -> Run:
+    return Run(Tree.WITHOUT_FIX, {**without_fix.only, **sample.only}, {**without_fix.samples, **sample.samples})
 
 
 def _count(cases: Iterable[Case]) -> Counter[tuple[str, str]]:

@@ -151,8 +151,10 @@ def _try_without_fix(seen: Observations) -> Iterator[Run]:
         only = {name: _with_dependent_tests(files, seen.comparisons[name]) for name, files in only.items()}
     run = Run(Tree.WITHOUT_FIX, only)
     for check in facts.recipe.checks:
-        if check.name in only:
-            run = Sampler(check, facts).join(run, stands_for_base=check.name in seen.samplers)
+        if check.name in only and check.name in seen.samplers:
+            run = seen.samplers[check.name].join(run)
+        elif check.name in only.keys() & facts.tallies.keys() & seen.base_tallies.keys():
+            run = Sampler(check, facts).narrow(run, seen.base_tallies[check.name])
     yield run
     yield _control_for(run, seen)
 
