@@ -140,8 +140,12 @@ class CheckRunner:
                 run = replace(run, result=replace(run.result, needs_ignored=True))
         if run.result.outcome and run.result.outcome.is_accepted and not run.result.may_be_temporary:
             self._last_pass = run
+        duration_s = time.monotonic() - started_at
+        logger.info(
+            "The check of %.7s took %.0f s: %s", submission.commit, duration_s, run.result.outcome or "no failure"
+        )
         if run.result.outcome not in (None, Outcome.NO_VERDICT):
-            self._record.add_duration(time.monotonic() - started_at)
+            self._record.add_duration(duration_s)
         return run.result
 
     def _check_copy(

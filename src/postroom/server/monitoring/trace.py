@@ -97,8 +97,7 @@ class Tracer:
         for run in await self.runners.list_runs(todo_id=todo.id):
             facts = f"branch {run.branch}" if run.branch else "", f"session {run.session}" if run.session else ""
             steps.append(Step(run.started_at, "ran", run.id, run.agent, ", ".join(filter(None, facts))))
-        for text in await self.messages.agents.store.describe_checks(caller, todo.owner, todo.id):
-            steps.append(Step(await self._now(), "checking", todo.id, todo.owner, text))
+        checks = await self.messages.agents.store.describe_checks(caller, todo.owner, todo.id)
         match todo:
             case Todo(state="done", completed_at=int(at)):
                 steps.append(Step(at, "done", todo.id, todo.owner))
@@ -110,6 +109,8 @@ class Tracer:
                 why = "no attempt is left" if reason == "exhausted" else "it is not to be tried again"
                 at = max([todo.updated_at, *(end for _, end in worked)])  # the attempt is recorded a moment later
                 steps.append(Step(at, "dead", todo.id, None, why))
+            case Todo(state="claimed") if checks:  # its lease is renewed meanwhile
+                steps.append(Step(await self._now(), "checking", todo.id, todo.owner, " ".join(checks)))
             case Todo(state="claimed", lease_expires_at=int(at)):
                 text = "the lease will expire at this time unless it is renewed"
                 owner = await self.messages.agents.store.get(todo.owner or "")

@@ -27,6 +27,7 @@ WORDS = {
     "approved": ("event", "", "approved it"),
     "dismissed": ("dead", "Todo", "dismissed"),
     "waiting": ("waiting", "Now", "it waits"),
+    "checking": ("running", "", "awaits a check"),
     "due": ("waiting", "Then", "it can be claimed"),
 }
 """For each kind of step its mark, who did it if nobody is named, and what that was."""
@@ -73,7 +74,7 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
     moments: list[Moment] = []
     claims, attempt = sum(step.what == "claimed" for step in steps), 1
     for step in steps:
-        if step.what in ("dead", "ran", "checking"):  # the same moments as the last failure, the claim, and "due"
+        if step.what in ("dead", "ran"):  # the same moments as those of the last failure and of the claim
             continue
         text, _, log = step.text.partition("\n")
         moment = Moment(step.at, *WORDS[step.what], text, log)
@@ -103,10 +104,7 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
                 moment.text, moment.log = summary if isinstance(summary, str) else "", ""
             case "due":
                 text = f"The lease ends at {clock(step.at)}, unless {moment.who} renews it."
-                checks = "\n".join(other.text for other in steps if other.what == "checking")
-                moment = Moment(
-                    now, "running", moment.who, "awaits a check" if checks else "works on it", checks or text
-                )
+                moment = Moment(now, "running", moment.who, "works on it", text)
         moments.append(moment)
     if todo.shown == "dead":
         last = [moment for moment in moments if moment.icon == "failed"][-1]
