@@ -166,7 +166,8 @@ class Judge:
         run, passes = self.run, all(each.head.passes for each in self.facts)
         if self.ends_early:  # the exit code then says nothing, not even about the tests that have failed before
             kinds = {finding["kind"] for finding in self.findings}
-            if run["outcome"] == "done" and not {"ended_early", "no_verdict"} <= kinds:
+            is_only_objection = run["outcome"] == "done" or "check_fails" not in kinds
+            if is_only_objection and not {"ended_early", "no_verdict"} <= kinds:
                 yield "unsaid early end", ""
             return
         if (run["outcome"] == "done") != self.is_good:
