@@ -149,6 +149,13 @@ def test_an_old_failure_hides_no_new_one(shop, check, change):
         assert report["outcome"] == "failed"
 
 
+@pytest.mark.parametrize("template", ["{neighbour} && {tests}", "{tests} && {neighbour}"], ids=["before", "after"])
+def test_a_neighbour_during_the_first_run_does_not_make_an_old_failure_new(shop, template):
+    neighbour = '{ test -e "$OUTSIDE/gone" || ! touch "$OUTSIDE/gone"; }'
+    report, _ = shop.verify(shop.branch(FIX), check=template.format(neighbour=neighbour, tests=PYTEST))
+    assert report["outcome"] == "old_failures"
+
+
 def test_a_stored_failure_that_the_base_no_longer_has_excuses_nothing(known_shop):
     (known_shop.folder / "server").touch()
     report, _ = known_shop.verify(known_shop.branch(BREAK_MAIL))

@@ -53,7 +53,7 @@ class Facts:
     is_kept_apart: bool = False
     """Whether the checks share no process, port or file with other commands."""
     has_gone_on: bool = True
-    """Whether their commands have gone on after failed tests."""
+    """Whether the results are those of commands that have gone on after failed tests."""
     doubt: Doubt = None
     sources: Sequence[Source] = ()
     """The files whose lines are accounted for, without any measurement."""
