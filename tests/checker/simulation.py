@@ -293,6 +293,8 @@ class Simulation:
         if any(step.follows_failed_todo and named and step.id == named[0] for step in self.steps):
             self.fail_a_todo(member)
         output = member.shell.attempt(f"postroom todo {f'claim {named[0]}' if named else 'claim-next inbox'} --json")
+        if "works on it" in output.text:  # the notice was passed on while its first recipient held another todo
+            return True
         assert output.code == 0, output.text
         id = json.loads(output.text)["id"]
         step = next(step for step in self.steps if step.id == id)
@@ -573,12 +575,13 @@ class Simulation:
         step = member.step
         verdict = work["verdict"]
         new_failures = files.failing - self.plan_start.failing
+        may_be_renamed = step.edits or files.edits - join_edits(step.ancestors)  # all parts look alike
         if self.is_untouched(member, files):
             assert verdict == "unchanged"
         elif new_failures:
             assert verdict == "failed", work["summary"]
             assert any(name in work["summary"] for name in new_failures)
-        elif any(self.is_gone(earlier, files) for earlier in lost) and not step.edits:  # or it may be a rename
+        elif any(self.is_gone(earlier, files) for earlier in lost) and not may_be_renamed:
             assert verdict == "incomplete", work["summary"]
         elif verdict == "incomplete":  # most of a step may be gone, or a step may have been a few lines
             assert any(earlier.was_reverted or earlier.files.edits - files.edits for earlier in step.ancestors)
