@@ -62,3 +62,9 @@ OLD_TESTS = {
 )
 def test_added_tests_are_told_from_any_edit_that_reaches_old_ones(path, old, new, expected):
     assert only_adds_tests(path, OLD_TESTS[path], OLD_TESTS[path].replace(old, new)) is expected
+
+
+@pytest.mark.parametrize(("body", "expected"), [("total()", True), ("cart.total()", False)])
+def test_a_new_import_reaches_old_tests_only_if_they_use_its_name(body, expected):
+    old = f"from shop.cart import total\ndef test_a(): {body}\n"
+    assert only_adds_tests("test_a.py", old, f"from shop import cart\n{old}def test_b(): cart.fee()\n") is expected

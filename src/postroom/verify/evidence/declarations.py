@@ -93,7 +93,7 @@ def only_adds_tests(path: str, old: str, new: str) -> bool:
     """Return whether a test file's new text is the old one with further tests, and imports of names for them."""
     grammar = grammar_of(path)
     old_tests = find_tests(old).keys()
-    old_words = set(re.findall(r"[\w$]+", old))
+    old_words = set(re.findall(r"(?<![\w$])(?<![\w$]\.)[\w$]+", old))  # no import can replace an attribute
 
     def list_tokens(text: str) -> list[str] | None:
         root = parse(grammar, text.encode(errors="replace")) if grammar else None
