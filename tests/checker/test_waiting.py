@@ -65,7 +65,7 @@ def test_people_and_agents_see_who_waits_for_whom(gate, team):
     for agent, id in [(ann, first), (bob, second)]:
         agent.claim(id)
         agent.do(feature(agent.name))
-    ann.begin(f"postroom todo complete {first}")
+    ann.begin(f"postroom todo complete {first} --json")
     await_progress(team, "ann's check runs (no estimate).")
     bob.begin(f"postroom todo complete {second}")
     behind_ann = "bob's check waits for ann's check (no estimate)."
@@ -74,7 +74,7 @@ def test_people_and_agents_see_who_waits_for_whom(gate, team):
     assert behind_ann in bob.process.stdout.readline()
 
     gate.closed.unlink()
-    assert ann.finish().code == 0
+    assert json.loads(ann.finish().text)["state"] == "done"
     assert bob.finish().code == 0
     assert "'s check" not in team.run("agents")
     log = (team.data / "checkers/bob.log").read_text()
