@@ -180,6 +180,8 @@ class Todo(Record):
     """Only from a claim by an agent with a check: what it should know about its folder."""
     check: dict[str, Any] | None
     """Only from such a claim: [the command, its duration and its known failures](done.md#what-the-agent-gets)."""
+    plan_title: str | None
+    """The title of a step's plan. Only the command line and agent programs get it."""
     attempt: int
     """1 during the first attempt."""
     max_attempts: int
