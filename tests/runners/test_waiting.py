@@ -55,10 +55,10 @@ async def test_a_follow_up_to_the_docs_has_one_setup_and_one_whole_run(rig, monk
     _, run = await rig.finish(await rig.create(subject="docs"))
     assert run.outcome == "done"
     assert commands_of(rig, run) == [
-        "check on the failing test files of the base",
+        "check on the tests of the base that fail on either side",
         "setup",
         "check",
-        "check on the failing test files",
+        "check on the tests of the base that fail on either side",  # outside the sandbox, it may have changed
     ]
 
 
