@@ -21,7 +21,7 @@ class Results:
     """Stores results in one file for each key. Unless they are shared, new ones are only kept in this object."""
 
     def __init__(self, data: Path, *, is_shared: bool = True, expires_at_once: bool = False) -> None:
-        """If they depend on all of the machine, the results of others count only as expired ones."""
+        """With `expires_at_once`, as for local checks, only `get_expired` returns what other checks have stored."""
         self._folder = data / "results"
         self._is_shared = is_shared
         self._expires_at_once = expires_at_once

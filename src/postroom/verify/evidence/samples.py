@@ -65,7 +65,7 @@ class Sampler:
         return _combine(without_fix, self._sample(whole, filter(self._is_added, self._cases)))
 
     def narrow(self, without_fix: Run, on_base: Tally) -> Run:
-        """Where the whole base is known, such a run needs only the added tests."""
+        """Limit a run without the fix to the tests that the base lacks, if that spares many old ones."""
         cases = [case for case in self._cases if case.file in without_fix.only[self._check.name]]
         on_head = self._facts.tallies[self._check.name]
         grown = {test for test, counts in on_head.tests.items() if counts.total > on_base[test].total}
@@ -77,7 +77,7 @@ class Sampler:
 
     @property
     def _only_adds_tests(self) -> bool:
-        """Only in Python, since elsewhere an added `it.only` hides other tests."""
+        """Whether the change leaves the old tests as they are. Outside Python, an added `it.only` may hide them."""
         facts = self._facts
         has_edits = facts.old_paths or facts.changes.reformatted.intersection(facts.changes.tests)
         has_other_changes = has_edits or facts.test_tools or not facts.reported.issuperset(facts.changes.tests)

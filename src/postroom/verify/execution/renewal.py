@@ -34,7 +34,7 @@ def still_holds(stored: CheckResult, now: CheckResult, sample: Sample) -> bool:
 
 
 def _list_worse(stored: CheckResult, on_change: CheckResult) -> set[TestId] | None:
-    """Return None if the change fails outside those tests, since only the whole command can tell why."""
+    """Return the tests that passed on the base, and do not on the change. Return None if it fails outside its tests."""
     before = _count_passes(stored)
     now = _count_passes(on_change)
     if on_change.has_passed or on_change.is_runner_alone:  # only a file's count is sure, since names may be random
