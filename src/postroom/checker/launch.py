@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from postroom.core.address import data_folder
+from postroom.core.check_requests import PROTOCOL
 from postroom.core.ids import new_id
 from postroom.core.process import read_process
 from postroom.core.request import call
@@ -130,11 +131,13 @@ def _register(launch: Launch, process: str) -> None:
         "process": process,
         "command": launch.shown_command,
         "checks_turns": launch.checks_turns,
+        "protocol": PROTOCOL,
     }
     try:
         call("POST", "/v1/checkers", checker)
-    except NotFound as error:
-        if error.field:
+    except (NotFound, Invalid) as error:
+        lacks_route = isinstance(error, NotFound) and not error.field
+        if not (lacks_route or error.field == "protocol"):
             raise
         hint = "restart it with this version of Postroom"
         raise Unavailable("the daemon is too old for --check", hint=hint) from None

@@ -10,6 +10,8 @@ Kind = Literal["start", "completion", "verify"]
 """Record the files at a claim, judge a proposed completion, or report on the files for the `verify` tool."""
 MARKER = "POSTROOM_CHECKER"
 """The variable in which the processes of a check have their checker's id."""
+PROTOCOL = 2
+"""The version of what a checker sends. A daemon refuses a checker with a later one, whose answers it could not read."""
 Activity = Literal["running", "behind_agent", "behind_local", "behind_other", "behind_limit", "paused"]
 _ACTIVITIES: dict[Activity, str] = {
     "running": "runs ({estimate})",

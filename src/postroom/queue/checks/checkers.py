@@ -48,7 +48,7 @@ class Checkers:
         if not names:
             raise NotFound(f"no agent has the process {new.program}", field="program")
         await self._agents.resolve(caller, names.pop())
-        if not await self._db.run("checks.add_checker", token=caller.token, **vars(new)):
+        if not await self._db.run("checks.add_checker", token=caller.token, **new.model_dump(exclude={"protocol"})):
             raise Conflict("this agent has a checker already", field="program")
         self._follows_turns |= new.checks_turns
         await self._checks.refresh()

@@ -5,7 +5,7 @@ from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
-from postroom.core.check_requests import CheckProgress, Kind
+from postroom.core.check_requests import PROTOCOL, CheckProgress, Kind
 from postroom.core.fields import Id, Input, Note
 from postroom.core.work import Work
 from postroom.verify.evidence.model import Finding
@@ -21,6 +21,7 @@ class NewChecker(Input):
     process: Annotated[ProcessId, Field(description="Its own process.")]
     command: Annotated[Note, Field(description="Only for showing.")]
     checks_turns: bool = False
+    protocol: Annotated[int, Field(ge=1, le=PROTOCOL, description="The version of its answers.")] = 1
 
 
 class Checker(NamedTuple):
