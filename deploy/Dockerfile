@@ -1,4 +1,4 @@
-# Postroom with its sandbox, a browser and an agent program. See docs/guides/container.md.
+# Postroom with its sandbox, a browser and an agent program. See docs/operations/container.md.
 # The layers go from what changes least to what changes most.
 
 # Debian 13, or an image that is built on it.

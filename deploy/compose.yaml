@@ -23,7 +23,7 @@ services:
         condition: service_healthy
     restart: unless-stopped
     cap_drop: [ALL]
-    # To run agents here, add the options that the sandbox needs: see docs/guides/container.md.
+    # To run agents here, add the options that the sandbox needs: see docs/operations/container.md.
     security_opt: ["no-new-privileges:true"]
 
   proxy:

@@ -15,7 +15,7 @@ END_MARK = "\n<!-- `make reference` leaves the rest alone. -->\n"
 PAGES = {
     "reference/commands.md": reference_commands.render,
     "reference/http.md": reference_http.render,
-    "reference/python-reference.md": reference_python.render,
+    "reference/python.md": reference_python.render,
     "reference/settings.md": reference_settings.render,
     "reference/old-releases.md": reference_upgrading.render,
 }

@@ -1,4 +1,4 @@
-"""What the recipes of docs/guides/frameworks.md leave out: failures, and the less usual objects."""
+"""What the recipes of docs/queue/frameworks.md leave out: failures, and the less usual objects."""
 
 import os
 import signal

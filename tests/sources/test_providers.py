@@ -406,7 +406,7 @@ def test_presets(provider: str, kind: str, body: dict[str, Any], made: str) -> N
 def test_the_settings_in_the_documentation_work(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("JIRA_SECRET", "secret")
     file = tmp_path / "postroom.toml"
-    page = (Path(__file__).parents[2] / "docs/guides/webhooks.md").read_text()
+    page = (Path(__file__).parents[2] / "docs/queue/webhooks.md").read_text()
     file.write_text("".join(part.partition("```")[0] for part in page.split("```toml\n")[1:]))
     assert [len(source.rules) for source in load_sources(file).values()] == [9, 1, 0]
 

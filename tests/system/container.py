@@ -1,4 +1,4 @@
-"""Runs the commands of docs/guides/container.md, under names that leave a user's own container alone."""
+"""Runs the commands of docs/operations/container.md, under names that leave a user's own container alone."""
 
 import json
 import os
@@ -17,7 +17,7 @@ IMAGE = "localhost/postroom:test"
 
 def read_commands(heading):
     """Return the `sh` block in a section of the guide."""
-    guide = (ROOT / "docs/guides/container.md").read_text()
+    guide = (ROOT / "docs/operations/container.md").read_text()
     section = guide.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
     [block] = re.findall(r"^```sh\n(.*?)\n```$", section, re.MULTILINE | re.DOTALL)
     return block.replace("localhost/postroom", IMAGE)

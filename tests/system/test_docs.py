@@ -13,7 +13,7 @@ from system.reader import Reader
 
 ROOT = Path(__file__).parents[2]
 PAGES = [page for page in sorted(ROOT.glob("docs/*/*.md")) if "```console" in page.read_text()]
-SELF_CONTAINED = ("agents.md", "lead.md")
+SELF_CONTAINED = (ROOT / "docs/terminal/programs.md", ROOT / "docs/terminal/guide.md")
 """The pages that begin on a new machine. The others may assume a daemon."""
 SHOP = {
     ".gitignore": "__pycache__\n.venv\n",
@@ -67,7 +67,7 @@ def read_way_in(heading):
 
 @pytest.mark.journey
 @pytest.mark.matrix
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: f"{page.parent.name}-{page.stem}")
 def test_a_page_shows_what_happens(page, reader, request):
     text = read_page(page)
     if "$ curl" in text:
@@ -80,7 +80,7 @@ def test_a_page_shows_what_happens(page, reader, request):
         clone_shop(reader, request.getfixturevalue("gitea"))
     else:
         make_shop(reader)
-    if page.name not in SELF_CONTAINED and "$ postroom serve" not in text:
+    if page not in SELF_CONTAINED and "$ postroom serve" not in text:
         reader.type("postroom serve", "Postroom listens")
     reader.follow(text)
 

@@ -45,7 +45,7 @@ def test_a_wheel_has_all_that_a_daemon_needs(installed: Path, tmp_path: Path) ->
 
 def test_the_documented_examples_pass_strict_type_checks(installed: Path, tmp_path: Path) -> None:
     for page in ["python", "workers"]:
-        text = (ROOT / f"docs/guides/{page}.md").read_text()
+        text = (ROOT / f"docs/queue/{page}.md").read_text()
         examples = re.findall(r"^```python ?(\S*)\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
         assert examples
         for number, (file, code) in enumerate(examples):

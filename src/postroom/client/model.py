@@ -93,7 +93,7 @@ class SuiteCounts(Record):
 
 
 class Work(Record):
-    """Where an agent in a terminal has left a todo's work, and its [verdict](done.md#verdicts)."""
+    """Where an agent in a terminal has left a todo's work, and its [verdict](../terminal/done.md#verdicts)."""
 
     agent: str
     verdict: Literal["checking", "failed", "incomplete", "passed", "old_failures", "unchanged", "unchecked", "by_hand"]
@@ -179,7 +179,7 @@ class Todo(Record):
     warnings: list[str]
     """Only from a claim by an agent with a check: what it should know about its folder."""
     check: dict[str, Any] | None
-    """Only from such a claim: [the command, its duration and its known failures](done.md#what-the-agent-gets)."""
+    """Only from such a claim: [the command and its known failures](../terminal/done.md#what-the-agent-gets)."""
     plan_title: str | None
     """The title of a step's plan. Only the command line and agent programs get it."""
     attempt: int

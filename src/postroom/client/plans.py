@@ -31,7 +31,7 @@ class Step(Record):
 
 
 class PlanResult(Record):
-    """[What a plan has left](done.md#the-result) in one repository."""
+    """[What a plan has left](../terminal/done.md#the-result) in one repository."""
 
     status: Literal["tested", "not_tested", "unmerged"]
     text: str
@@ -73,7 +73,7 @@ class PlanPage(Record):
 
 
 class PlanVerbs(Verbs):
-    """Create and follow [plans](../guides/plans.md)."""
+    """Create and follow [plans](../queue/plans.md)."""
 
     async def create_plan(
         self,

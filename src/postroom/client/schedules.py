@@ -45,7 +45,7 @@ class SchedulePage(Record):
 
 
 class ScheduleVerbs(Verbs):
-    """Create todos on a [schedule](../guides/schedules.md)."""
+    """Create todos on a [schedule](../queue/schedules.md)."""
 
     async def set_schedule(
         self,

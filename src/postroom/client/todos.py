@@ -64,7 +64,7 @@ class TodoVerbs(Verbs):
             delay_s: How long until the todo can be claimed.
             available_at: When the todo can be claimed, with a time zone.
             follows: The id of a todo that has to end first.
-            after: The todos that must be done first, or their ids. See [plans](../guides/plans.md).
+            after: The todos that must be done first, or their ids. See [plans](../queue/plans.md).
             on_failure: What happens to this todo if one of those fails for good; `hold` by default.
             wait_for: `done` does not wait for the merge of their pull requests.
             subject: Todos with the same subject run one at a time, in order.

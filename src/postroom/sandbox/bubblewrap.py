@@ -79,7 +79,7 @@ def showing(files: Mapping[str, bytes]) -> Iterator[list[str]]:
 def find_obstacle() -> str | None:
     """Start an empty sandbox. Return why that fails, and the remedy."""
     if sys.platform != "linux":
-        return "the sandbox needs Linux; elsewhere, run Postroom in its container: see docs/guides/container.md"
+        return "the sandbox needs Linux; elsewhere, run Postroom in its container: see docs/operations/container.md"
     if not shutil.which("bwrap"):
         return "bubblewrap is not installed. Install it, as with: sudo apt install bubblewrap"
     try:

@@ -104,7 +104,7 @@ class Source(ApiSettings, BaseModel):
     ignore_authors: list[str] = []
     """Authors whose events create no todos."""
     trusted_authors: list[Annotated[str, AfterValidator(check_author)]] | None = None
-    """Accounts that need no approval although they lack write access, or `["*"]`. See [Trust](trust.md)."""
+    """Accounts without write access that need no approval, or `["*"]`. See [Trust](../unattended/trust.md)."""
     bots: list[str] = []
     """Trusted bots that the forge does not mark as bots. Their comments count toward the limit on automatic rounds."""
     trigger_label: str = "postroom"

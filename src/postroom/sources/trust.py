@@ -1,4 +1,4 @@
-"""Decides whether an event may start a runner without approval. docs/reference/trust.md describes the policy."""
+"""Decides whether an event may start a runner without approval. docs/unattended/trust.md describes the policy."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -15,7 +15,7 @@ from postroom.checking.verify.reporting.report import ChangeReport
 from requirements import require
 from unattended.runners.repositories import sh
 
-GUIDE = Path(__file__).parents[3] / "docs/guides/ci.md"
+GUIDE = Path(__file__).parents[3] / "docs/checking/ci.md"
 GITHUB, GITLAB = re.findall(r"(?s)```yaml\n(.*?)```", GUIDE.read_text())
 
 

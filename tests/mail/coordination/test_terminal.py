@@ -349,7 +349,7 @@ async def test_an_agent_that_is_attached_in_a_repository_is_woken_for_it(post: P
 
 
 async def test_the_page_about_the_protocol_shows_a_request_that_works(post: Post, gita: Gita) -> None:
-    page = (Path(__file__).parents[3] / "docs/reference/coordination.md").read_text()
+    page = (Path(__file__).parents[3] / "docs/mail/coordination.md").read_text()
     request = json.loads(page.partition("```json\n")[2].partition("\n")[0])
     gita.repository(request["target_repo"])
     await register(post, "ann", request["target_repo"])

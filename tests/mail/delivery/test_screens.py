@@ -176,7 +176,7 @@ def test_users_may_add_and_replace_programs(tmp_path: Path) -> None:
 
 
 def test_the_page_about_messages_describes_a_program(tmp_path: Path) -> None:
-    page = (Path(__file__).parents[3] / "docs/guides/messages.md").read_text()
+    page = (Path(__file__).parents[3] / "docs/mail/guide.md").read_text()
     (tmp_path / "programs.toml").write_text(page.partition("```toml\n")[2].partition("```")[0])
     [robot] = [program for program in load_programs(tmp_path / "programs.toml") if program.title == "Robot"]
     assert robot.read(f"hi\n{RULE}\n> Type your message\n{RULE}").draft == ""

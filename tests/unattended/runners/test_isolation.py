@@ -99,7 +99,7 @@ def test_secrets_are_found_in_urls_files_and_split_output(tmp_path):
 async def test_the_bubblewrap_recipe_hides_the_daemon_and_survives_its_restart(tmp_path):
     require("bwrap")
     [recipe] = re.findall(
-        r"```toml\n(.*?)```", (Path(__file__).parents[3] / "docs/reference/sandbox.md").read_text(), re.DOTALL
+        r"```toml\n(.*?)```", (Path(__file__).parents[3] / "docs/checking/sandbox.md").read_text(), re.DOTALL
     )
     data, shop = tmp_path / "da ta", make_repository(tmp_path / "shop")
     hidden = f'! test -e "{data}/admin-token" && ! test -e "{data}/postroom.db" && ! test -e {shop}/.git/config'

@@ -1,1 +1,1 @@
-"""Prove setup and check in a real workspace, before a runner relies on them. See docs/reference/trial.md."""
+"""Prove setup and check in a real workspace, before a runner relies on them. See docs/checking/setup.md."""

@@ -17,7 +17,7 @@ DIFFERENCES = (
     ),
     Difference(
         old="Commands of an agent program, and `mcp` without options, worked under the token's name",
-        now="They work as an [agent](../guides/agents.md) that is named after its folder. Set "
+        now="They work as an [agent](../terminal/programs.md) that is named after its folder. Set "
         "`POSTROOM_AGENT` to the old name. "
         "The entries that 0.1's `setup` wrote keep the token's name.",
     ),

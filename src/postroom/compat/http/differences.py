@@ -34,7 +34,7 @@ DIFFERENCES = (
     Difference(
         old="A claim without `ttl_s` lasted for the queue's lease or five minutes",
         now="If the claim is also valid today, any call by its owner renews the "
-        "[lease](../reference/todos.md#leases), which "
+        "[lease](../queue/todos.md#leases), which "
         "otherwise lasts up to an hour. The same goes for commands, Python and MCP. Pass `ttl_s` or `--ttl`.",
     ),
     Difference(

@@ -47,7 +47,7 @@ DIFFERENCES = (
     SOURCE,
     Difference(
         old="The coordination adapter's errors for a malformed or refusing peer",
-        now="Their classes and texts are today's. See [coordination engines](../reference/coordination.md).",
+        now="Their classes and texts are today's. See [coordination engines](../mail/coordination.md).",
     ),
     Difference(
         old="The daemon's internals, such as `postroom.services`, `postroom.store` and `Principal`",

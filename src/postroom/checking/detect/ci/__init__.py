@@ -1,4 +1,4 @@
-"""Learn from a project's CI how it is tested and linted. Nothing is executed. See docs/reference/trial.md."""
+"""Learn from a project's CI how it is tested and linted. Nothing is executed. See docs/checking/setup.md."""
 
 from collections.abc import Collection, Iterable
 

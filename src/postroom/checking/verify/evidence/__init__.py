@@ -1,1 +1,1 @@
-"""What Postroom observes about a change, from test reports, exit codes and paths. See docs/reference/evidence.md."""
+"""What Postroom observes about a change, from test reports, exit codes and paths. See docs/checking/report.md."""

@@ -1,7 +1,7 @@
 """The plan: a pure function from a change and the results so far to the next run.
 
 The generators yield the runs that are wanted, in order. They are read only up to the first run that is not finished,
-so the code after a `yield` can use that run's results. docs/reference/evidence.md has the plan as a table.
+so the code after a `yield` can use that run's results. docs/checking/report.md has the plan as a table.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence

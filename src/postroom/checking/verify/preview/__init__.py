@@ -1,1 +1,1 @@
-"""Start a project's application in the sandbox, and take screenshots of it. See docs/reference/screenshots.md."""
+"""Start a project's application in the sandbox, and take screenshots of it. See docs/checking/screenshots.md."""

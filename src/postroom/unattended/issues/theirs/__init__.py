@@ -1,1 +1,1 @@
-"""Work on the pull requests of other people. See docs/reference/pull-requests.md."""
+"""Work on the pull requests of other people. See docs/unattended/feedback.md."""

@@ -1,6 +1,6 @@
 """The folder that a run works in: prepare it, save its work to a branch, and remove it.
 
-All calls block, and raise OSError (usually GitError) with a reason for the user. See docs/reference/workspaces.md.
+All calls block, and raise OSError (usually GitError) with a reason for the user. See docs/unattended/workspaces.md.
 """
 
 from collections.abc import Callable, Iterator, Sequence
