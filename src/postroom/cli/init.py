@@ -88,7 +88,7 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 @click.option("--project", metavar="KEY", help="The tracker's team or project, such as ENG for ENG-7.")
 @click.option("--tracker-url", metavar="URL", help="The tracker's address, such as https://acme.atlassian.net.")
 @click.option("--tracker-token-file", metavar="FILE", help="Read the tracker's token from this file.")
-@click.option("--database", metavar="URL", help="Join the team that shares this PostgreSQL database.")
+@click.option("--database", metavar="URL", help="Share this PostgreSQL database with other machines.")
 @click.option("--no-service", is_flag=True, help="Do not install and start the service.")
 @click.option("--env", metavar="NAME", multiple=True, help="Also give the service this exported variable.")
 def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], database: str | None, **flags: Any) -> int:
@@ -122,7 +122,7 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], databa
     if not no_service:
         service.warn_of_protected_clones([connected.plan.planned_runner.repository])
     if joined:
-        terminal.show("This machine has joined the team", joined)
+        terminal.show("This machine has joined the shared database", joined)
         terminal.say()
     if obstacles := startup.find_agent_obstacles(connected.plan.planned_runner, settings.data):
         terminal.show("An agent program cannot work yet", [("agent", f"✗ {obstacle}") for obstacle in obstacles])
@@ -215,7 +215,7 @@ def _ensure_daemon(
     if not needs_restart:
         return True, "running"
     if not no_service and background.restart():
-        return True, "restarted on the team's database"
+        return True, "restarted on the shared database"
     return False, "still running on its former database; stop it, and start it again"
 
 

@@ -1,4 +1,4 @@
-"""`postroom init --database`: join the team that uses a PostgreSQL database."""
+"""`postroom init --database`: join the machines that share a PostgreSQL database."""
 
 import re
 from contextlib import suppress
@@ -20,7 +20,7 @@ _SCHEMES = ("postgresql://", "postgres://")
 
 
 def find_team(url: str | None, settings: Settings, terminal: Terminal) -> Team:
-    """Return the team at `url`, or else the one that this machine is in. Nothing is changed."""
+    """Return the machines that use the database at `url`, or else this machine's database. Nothing is changed."""
     machine = settings.machine or re.sub(r"[^\w.-]", "-", machine_id(), flags=re.ASCII)
     if url is None:
         if settings.database.startswith(_SCHEMES):
@@ -42,7 +42,7 @@ def find_team(url: str | None, settings: Settings, terminal: Terminal) -> Team:
 
 
 def join(team: Team, url: str, settings: Settings) -> list[tuple[str, str]]:
-    """Write the database and the team's settings, and rename the runners whose names it uses. Return what changed."""
+    """Write the database and the shared settings, and rename the runners whose names are taken. Return what changed."""
     document = tomlkit.parse(read_text(settings.config))
     document["database"] = url
     changes = [("database", hide_password(url))]
@@ -63,7 +63,7 @@ def _resolve_names(document: tomlkit.TOMLDocument, team: Team, settings: Setting
         new_name = team.name_runner(old_name)
         if new_name != old_name:
             runner["name"] = new_name
-            changes.append(("runner", f"{old_name} is now called {new_name}, since the team has one of that name"))
+            changes.append(("runner", f"{old_name} is now called {new_name}, since another machine uses that name"))
             with suppress(OSError):  # it may have no sandbox with a login to keep
                 folders_of(settings.data, old_name).home.parent.rename(folders_of(settings.data, new_name).home.parent)
     if team.own_machine in team.machines:
@@ -74,7 +74,7 @@ def _resolve_names(document: tomlkit.TOMLDocument, team: Team, settings: Setting
 
 
 def _announce(team: Team, url: str, settings: Settings, terminal: Terminal) -> None:
-    """Say what joining means. The first machine of a team has to bring its data along."""
+    """Say what joining means. The first machine on a database has to bring its data along."""
     rows = [("database", hide_password(url)), ("machines", ", ".join(team.machines) or "none yet")]
     if count_todos(settings.database_url):
         former = hide_password(settings.database_url)
@@ -84,5 +84,5 @@ def _announce(team: Team, url: str, settings: Settings, terminal: Terminal) -> N
         rows.append(
             ("note", f"This machine's earlier todos and pull requests stay in {former}, and are no longer followed.")
         )
-    terminal.show("Joining a team", rows)
+    terminal.show("Joining a shared database", rows)
     terminal.say()

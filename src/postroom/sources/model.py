@@ -20,7 +20,7 @@ class Provenance:
     """What a payload proves about the people and the code behind an event. An empty name is an unknown person."""
 
     is_public: bool = False
-    """People outside the team can cause such an event."""
+    """People outside the project can cause such an event."""
     actor: str = ""
     """Who caused the event, for example by labelling an issue that somebody else wrote."""
     is_check: bool = False

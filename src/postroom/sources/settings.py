@@ -195,7 +195,7 @@ class Source(ApiSettings, BaseModel):
 
     @property
     def team_settings(self) -> str:
-        """The written settings that all machines of a team should share, as JSON. Credentials are each one's own."""
+        """The written settings that all machines should share, as JSON. Each machine has its own credentials."""
         shared = Source.model_fields.keys() - {"token", "secrets"}
         return self.model_dump_json(include=shared, exclude_unset=True, by_alias=True, warnings=False)
 

@@ -103,7 +103,7 @@ class Plan(RunnerPlan):
         self.tables["source"] = table | self._newer_settings()
 
     def adopt_team_recipe(self) -> None:
-        """Give a new runner the team's setup and checks, if that has written any."""
+        """Give a new runner the setup and checks of the other machines, if they have written any."""
         recipe = self._team.recipes.get(self.queue, {})
         has_one_repository = len(self.team_source.get("repositories", [])) == 1
         if has_one_repository and not self.has_runner and (recipe.get("check") or recipe.get("checks")):
@@ -111,24 +111,26 @@ class Plan(RunnerPlan):
             self.has_team_recipe = True
 
     def compare_with_team(self) -> str:
-        """Return a note if this machine's earlier settings for the source differ from the team's."""
+        """Return a note if this machine's earlier settings for the source differ from the other machines'."""
         if not (self.source and self.team_source):
             return ""
         own = json.loads(self.source.team_settings)
         different = [key for key in sorted(own | self.team_source) if own.get(key) != self.team_source.get(key)]
         if not different:
             return ""
-        return f"The team's source has other values for {', '.join(different)}. Each machine uses its own."
+        return f"The other machines' source has different values for {', '.join(different)}. Each machine uses its own."
 
     def _check_team_name(self, settings: SettingsFile, file: Path) -> None:
-        """Raise Invalid unless the source can have the team's name for it. With two names, all work is done twice."""
+        """Raise Invalid unless the source can be named as on the other machines. Two names would double all work."""
         name = self.team_source["name"]
         if self.source and self.source.name != name:
             hint = f"rename it in {file}, also in the runner's publish_to"
-            raise Invalid(f"the source {self.source.name} is called {name} in the team", hint=hint)
+            raise Invalid(f"the source {self.source.name} is called {name} on the other machines", hint=hint)
         if not self.source and name in settings.sources:
             hint = f"add {self.location.repository} to its repositories in {file}, or rename it"
-            raise Invalid(f"the team polls this repository as {name}, and you have a source of that name", hint=hint)
+            raise Invalid(
+                f"another machine polls this repository as {name}, and you have a source of that name", hint=hint
+            )
 
     def offer_newer_settings(self) -> None:
         self._offer("source", self.source, self._newer_settings())

@@ -222,7 +222,7 @@ class RunnerSteps:
         data = self.settings.data
         rows = []
         if self.plan.has_team_recipe:
-            rows.append(("checks", f"The team's checks are used: {recipe_of(runner).summary}"))
+            rows.append(("checks", f"The other machines' checks are used: {recipe_of(runner).summary}"))
         rows += _describe_rights(runner, runs_trial=self.runs_trial)
         rows += personal.describe_consent(runner)
         if runner.reviewer:

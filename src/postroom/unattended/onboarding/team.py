@@ -1,4 +1,4 @@
-"""What `init` learns from a team's database: the names in use, and the settings to adopt."""
+"""What `init` learns from a shared database: the names in use, and the settings to adopt."""
 
 import json
 from collections.abc import Collection, Sequence
@@ -32,7 +32,7 @@ class Team:
     """The name of the machine that joins."""
 
     def find_source(self, location: Location) -> dict[str, Any]:
-        """Return the settings with which the team polls a repository, or none."""
+        """Return the settings with which the other machines poll a repository, or none."""
         for source in self.sources:
             url = source.get("url") or DEFAULT_URLS.get(source.get("provider", ""))
             has_repository = has_name(source.get("repositories", []), location.repository)
@@ -59,7 +59,9 @@ def read_team(url: str, *, own_machine: str) -> Team:
         if not version:
             return Team()
         if version < FIRST_VERSION_WITH_MACHINES:
-            raise Conflict("the team uses an older release of Postroom", hint="upgrade and restart its daemons first")
+            raise Conflict(
+                "the other machines use an older release of Postroom", hint="upgrade and restart their daemons first"
+            )
         machines = side.connection.execute(
             "select name, runners, settings from machines order by joined_at desc"
         ).fetchall()

@@ -10,7 +10,7 @@ on conflict (source, repository) do update set url = excluded.url, posted_at = e
 where excluded.posted_at > other_installations.posted_at;
 
 -- name: recent
--- A machine that has joined the team since may have been that other installation.
+-- A machine that has joined this database since may have been that other installation.
 select source, repository, url, posted_at from other_installations
 where source {in sources} and posted_at > {now} - :within_ms
   and not exists (
