@@ -18,13 +18,18 @@ STORY = [
     'lead       splits "Finish the checkout" into a plan of 3 steps',
     'ann        claims "Add discounts"',
     'bob        claims "Add shipping"',
-    'bob → ann  "Are you changing cart.py?',
-    'ann → bob  "Yes',
+    'bob → ann  "Is shipping free',
+    'ann → bob  "After it.',
     'returns "Add shipping" to the queue: bob has gone',
     "sends it back: Test::test_ten_percent_off fails",
     "2 tests pass on agent/ann",
     'bob        restarts, and claims "Add shipping"',
     "2 tests pass on agent/bob",
+    "gets conflicts in cart.py and test_cart.py",
+    "keeps only one side, sees the tests pass",
+    "sends it back. Work of shipping by bob",
+    "test_free_shipping",
+    "3 tests pass on agent/lead",
     "has the work of all 3 steps",
     "without Postroom: Ran 3 tests",
     "The fixer is a script",
@@ -88,8 +93,7 @@ def test_the_demo_fails_if_the_story_does_not_happen(short_path: Path, path: str
     demo = start(short_path, path)
     output, _ = demo.communicate(timeout=PATIENCE_S)
     assert demo.returncode == 1
-    assert "error: the demo expected exit code 0 from lead's `postroom todo complete" in output
-    assert "the files lack the work of" in output
+    assert "error: the demo expected exit code 1 from lead's `git merge" in output
     assert "Tested:" not in output
     assert processes(short_path) == []
 

@@ -22,8 +22,8 @@ NAME = "postroom" if shutil.which("postroom") else STARTED_AS
 def demo(keep: bool) -> None:
     """Watch scripted agents make a tested branch and a pull request.
 
-    A lead and two workers share a task, despite a crash and a false "done". Then a runner fixes an issue.
-    This takes less than a minute, needs no account, and leaves nothing behind.
+    A lead and two workers share a task, despite a crash, a false "done" and a merge that loses a feature.
+    Then a runner fixes an issue. This takes less than a minute, needs no account, and leaves nothing behind.
     """
     with open_stage() as stage:
         shop.create(stage)
@@ -39,6 +39,6 @@ def demo(keep: bool) -> None:
             click.echo("Ctrl-C ends the demo and removes all of it.")
             signal.pause()
     click.echo(f"\nSee it on web pages:       {NAME} demo --keep")
-    click.echo(f"Start an agent of yours:   {NAME} run --check pytest -- claude")
+    click.echo(f"Start a team of yours:     {NAME} team start --check pytest")
     click.echo(f"Check a branch of yours:   {NAME} verify")
     click.echo(f"Connect your repository:   {NAME} init")

@@ -7,21 +7,22 @@ CART = "def total(prices):\n    return prices[0] + sum(prices[1:])\n"
 FIXED_CART = "def total(prices):\n    return sum(prices)\n"
 WRONG_DISCOUNT = "\n\ndef discounted(amount, percent):\n    return amount * percent / 100\n"
 DISCOUNT = "\n\ndef discounted(amount, percent):\n    return amount * (100 - percent) / 100\n"
-SHIPPING = "def cost(amount):\n    return 0 if amount >= 50 else 5\n"
-TEST = """\
+SHIPPING = "\n\ndef shipping(amount):\n    return 0 if amount >= 50 else 5\n"
+TEST_CLASS = """\
 import unittest
 
-import {module}
+import cart
 
 
-class Test(unittest.TestCase):
+class Test(unittest.TestCase):"""
+TEST = """
     def {name}(self):
-        self.assertEqual({module}.{call}, {expected})
+        self.assertEqual(cart.{call}, {expected})
 """
-CART_TEST = TEST.format(module="cart", name="test_two_items", call="total([2, 3])", expected=5)
-DISCOUNT_TEST = TEST.format(module="cart", name="test_ten_percent_off", call="discounted(100, 10)", expected=90)
-SHIPPING_TEST = TEST.format(module="shipping", name="test_free_from_50", call="cost(50)", expected=0)
-EMPTY_CART_TEST = TEST.format(module="cart", name="test_empty_cart", call="total([])", expected=0)
+CART_TEST = TEST_CLASS + TEST.format(name="test_two_items", call="total([2, 3])", expected=5)
+DISCOUNT_TEST = TEST.format(name="test_ten_percent_off", call="discounted(100, 10)", expected=90)
+SHIPPING_TEST = TEST.format(name="test_free_shipping", call="shipping(50)", expected=0)
+EMPTY_CART_TEST = TEST_CLASS + TEST.format(name="test_empty_cart", call="total([])", expected=0)
 
 
 def create(stage: Stage) -> None:

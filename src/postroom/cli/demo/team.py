@@ -1,4 +1,4 @@
-"""The first story: a lead and two workers get to one tested branch, despite a crash and a false "done"."""
+"""The first story: a team gets to one tested branch, despite a crash, a false "done" and a careless merge."""
 
 import json
 import re
@@ -36,14 +36,14 @@ def play(stage: Stage) -> None:
     plan = _split(stage, lead)
     discounts = _claim(ann)
     shipping = _claim(bob)
-    question = _send(bob, ann, "Are you changing cart.py? I was about to.")
-    _send(ann, bob, "Yes, so please put shipping in a file of its own.", "--reply-to", question["id"])
+    question = _send(bob, ann, "Is shipping free from 50 before or after your discount?")
+    _send(ann, bob, "After it.", "--reply-to", question["id"])
 
-    bob.write("shipping.py", shop.SHIPPING)
+    bob.write("cart.py", shop.CART + shop.SHIPPING)
     _crash(stage, bob, shipping)
 
     ann.write("cart.py", shop.CART + shop.WRONG_DISCOUNT)
-    ann.write("test_discounts.py", shop.DISCOUNT_TEST)
+    ann.write("test_cart.py", shop.CART_TEST + shop.DISCOUNT_TEST)
     ann.commit("Add discounts")
     _complete_falsely(ann, discounts)
     ann.write("cart.py", shop.CART + shop.DISCOUNT)
@@ -52,14 +52,16 @@ def play(stage: Stage) -> None:
 
     bob = ShellAgent(stage, "bob")
     shipping = _claim(bob, "restarts, and claims")
-    bob.write("test_shipping.py", shop.SHIPPING_TEST)
+    bob.write("test_cart.py", shop.CART_TEST + shop.SHIPPING_TEST)
     bob.commit("Add shipping")
     _complete(bob, shipping, "finishes his work")
 
     merge = _claim(lead)
-    lead.run(merge["merge_command"])
-    branches = " and ".join(step["work"]["branch"] for step in merge["after"])
-    work = _complete(lead, merge, f"merges {branches}")
+    _merge_one_side(lead, merge)
+    lead.write("cart.py", shop.CART + shop.DISCOUNT + shop.SHIPPING)
+    lead.write("test_cart.py", shop.CART_TEST + shop.DISCOUNT_TEST + shop.SHIPPING_TEST)
+    lead.commit("Keep both sides")
+    work = _complete(lead, merge, "keeps both sides")
     _confirm(stage, plan, work["branch"])
 
 
@@ -104,6 +106,23 @@ def _complete_falsely(agent: ShellAgent, todo: Any) -> None:
     expect(failures and work["verdict"] == "failed", "a failing test to send the work back", refusal)
     say("postroom", f"sends it back: {_headline(work)}", colour="red")
     say("", failures[0], colour="red")
+
+
+def _merge_one_side(lead: ShellAgent, todo: Any) -> None:
+    """Settle the conflicts so that a worker's code and its test are both gone, and the other tests pass."""
+    output = lead.run(todo["merge_command"], exit_code=1)
+    conflicts = re.findall("Merge conflict in (.+)", output)
+    expect(conflicts, "a conflict", output)
+    say(lead.name, f"merges, and gets conflicts in {' and '.join(conflicts)}")
+    lead.run("git checkout --ours .")
+    lead.commit("Merge both")
+    lead.run(shop.CHECK)
+    say(lead.name, 'keeps only one side, sees the tests pass, and says "done"')
+    refusal = lead.postroom("todo", "complete", todo["id"], exit_code=1)["error"]
+    work = lead.postroom("todo", "show", todo["id"])["work"]
+    expect(work["verdict"] == "incomplete", "the lost work to send the merge back", refusal)
+    loss = refusal["message"].splitlines()[0].removeprefix("❌ ")
+    say("postroom", f"sends it back. {loss}", colour="red")
 
 
 def _complete(agent: ShellAgent, todo: Any, activity: str) -> Any:
