@@ -12,6 +12,10 @@ from unattended.issues.feedback.waiting import wait_for, wait_for_update
 from unattended.issues.publishing.project import STATUS_MARKER
 
 pytestmark = [pytest.mark.journey, pytest.mark.matrix, pytest.mark.no_tables]
+ENGINES = ["sqlite", "postgresql"]
+*OLDER, LATEST = COMMITS
+CASES = [*zip(OLDER, cycle(ENGINES)), *((LATEST, engine) for engine in ENGINES)]
+"""The engines take turns for older releases, since test_data.py migrates every release's data on both."""
 AGENT = """#!/bin/sh
 task=$(cat)
 todo=$(echo "$task" | grep -o 'td_[0-9a-f-]*' | head -1)
@@ -43,10 +47,7 @@ def set_up(data, gitea, python, version):
     )
 
 
-# The engines take turns, since test_data.py migrates every release's data on both.
-@pytest.mark.parametrize(
-    ("version", "database_url"), list(zip(COMMITS, cycle(["sqlite", "postgresql"]))), indirect=["database_url"]
-)
+@pytest.mark.parametrize(("version", "database_url"), CASES, indirect=["database_url"])
 def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, version, tmp_path):
     set_up(tmp_path, gitea, python := released_python(version), version)
     settings, name = (tmp_path / "postroom.toml").read_text(), gitea.name.replace("/", "-")

@@ -14,7 +14,7 @@ from patience import PATIENCE_S
 from processes import wait_until
 from release.upgrading import Installation, daemon
 from releases import ROOT
-from terminal.checker.support import BREAK, CHECK, COMMIT, Agent, feature, make_shop
+from terminal.checker.support import BREAK, CHECK, COMMIT, Agent, append_feature, do_step, feature, make_shop
 from unattended.runners.repositories import sh
 
 pytestmark = [pytest.mark.journey, pytest.mark.matrix, pytest.mark.no_tables]
@@ -90,9 +90,9 @@ def start_daemon(installation, data, variables):
     """Return a function that stops the last daemon, starts the installed one, and gives its client."""
     with ExitStack() as running:
 
-        def start_daemon():
+        def start_daemon(database_url=""):
             running.close()
-            return running.enter_context(daemon(data, "", python=installation.python, **variables))
+            return running.enter_context(daemon(data, database_url, python=installation.python, **variables))
 
         yield start_daemon
 
@@ -101,8 +101,8 @@ def start_daemon(installation, data, variables):
 def start_agent(installation, shop, variables, start_daemon):
     with ExitStack() as agents:
 
-        def start_agent(*options):
-            agent = Agent("ann", options, folder=shop, variables=variables, python=installation.python)
+        def start_agent(*options, name="ann"):
+            agent = Agent(name, options, folder=shop, variables=variables, python=installation.python)
             return agents.enter_context(closing(agent))
 
         yield start_agent
@@ -127,6 +127,58 @@ def test_a_checker_still_refuses_bad_work_and_passes_good_work(
     ann.do(f"git revert --no-edit HEAD; {feature('tax')}")
     assert "2 tests pass" in ann.do(f"postroom todo complete {todo.id}")  # only the hooks can count them
     assert admin.get(todo.id).state == "done"
+
+
+@pytest.mark.parametrize("is_lead_restarted", [False, True], ids=["old_lead", "restarted_lead"])
+def test_a_half_done_plan_goes_on_with_its_worktrees_its_running_check_and_its_mail(
+    installation, wheel, database_url, start_daemon, start_agent, run, tmp_path, is_lead_restarted
+):
+    hold = tmp_path / "hold"
+    started = tmp_path / "started"
+    script = tmp_path / "check"
+    script.write_text(f"while test -e {hold}; do touch {started}; sleep 0.05; done; {CHECK}")
+    options = ["--worktree", "--check", f"sh {script}"]
+    admin = start_daemon(database_url)
+    lead, ann, bob = (start_agent(*options, name=name) for name in ("lead", "ann", "bob"))
+    steps = {
+        "tax": {"queue": "inbox", "title": "Tax"},
+        "tips": {"queue": "inbox", "title": "Tips"},
+        "merge": {"queue": "inbox", "title": "Merge", "after": ["tax", "tips"]},
+    }
+    plan = admin.create_plan("Checkout", steps)
+    tax, tips, merge = (step.id for step in plan.steps)
+    assert do_step(ann, tax, append_feature("tax"))["verdict"] == "passed"
+    bob.claim(tips)
+    bob.do(append_feature("tips"))
+    hold.touch()
+    bob.begin(f"postroom todo complete {tips}")
+    wait_until(started.exists)
+    run("postroom send lead 'Amounts are in cents'")
+
+    installation.install(wheel)
+    admin = start_daemon(database_url)
+
+    hold.unlink()
+    output = bob.finish()
+    assert output.code == 0, output.text
+    assert admin.get(tips)["work"]["verdict"] == "passed"
+    if is_lead_restarted:
+        lead.kill()
+        lead = start_agent(*options, name="lead")
+    assert "Amounts are in cents" in lead.do("postroom inbox")
+    assert "CONFLICT" in lead.attempt(lead.claim(merge)["merge_command"]).text
+    lead.do(f"git checkout --ours .; {COMMIT}")
+    if is_lead_restarted:
+        assert "test_tips is gone" in lead.is_sent_back(merge)
+        lead.do(append_feature("tips"))
+        lead.complete(merge)
+        assert "has the work of all 3 steps. 3 tests pass" in run(f"postroom plan show {plan.id}")
+    else:
+        lead.complete(merge)
+        result = run(f"postroom plan show {plan.id}")
+        assert "merge: Its check has not looked for the earlier steps' work" in result
+        assert "has the work of" not in result
+    assert admin.request("GET", "/v1/status")["problems"] == []
 
 
 def test_a_checker_without_its_hooks_finishes_no_todo_after_a_restart(installation, start_daemon, start_agent):

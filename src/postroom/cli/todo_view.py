@@ -7,7 +7,7 @@ from postroom.cli.command import remember
 from postroom.cli.output import Column, age, ago, short
 from postroom.cli.tree import OTHER_WAITS, describe_waits
 from postroom.cli.work import draw_work, has_check, label_of
-from postroom.core.text import some_of
+from postroom.core.listing import some_of
 
 Todo = dict[str, Any]
 NEXT_STEPS = {"approval": "postroom todo approve @last", "answer": "postroom todo answer @last TEXT"}

@@ -11,7 +11,6 @@ from postroom.core.formats import explain_mismatch
 
 MAX_LEVELS = 64
 """How deep lists and objects may be nested."""
-MAX_NAMED = 5
 
 _CHUNK = 64 * 1024
 """Long texts are scanned in chunks, between which other threads can run."""
@@ -162,12 +161,3 @@ def plain(text: str) -> str:
     """Return terminal output without escape codes. Of a line that was redrawn, the last state is kept."""
     lines = ESCAPE_CODE.sub("", text).split("\n")
     return printable(clean("\n".join(line.rstrip("\r").rpartition("\r")[2] for line in lines)))
-
-
-def some_of(names: list[str], total: int = 0) -> str:
-    """List the first few names, and count the rest. There may be a `total` of more than those that are given."""
-    shown = names[:MAX_NAMED]
-    text = ", ".join(shown)
-    if rest := max(total, len(names)) - len(shown):
-        text += f" and {rest} more"
-    return text

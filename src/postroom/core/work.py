@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Literal, NamedTuple, Self
 
-from postroom.core.text import printable, some_of
+from postroom.core.listing import some_of
+from postroom.core.text import printable
 
 Verdict = Literal["checking", "failed", "incomplete", "passed", "old_failures", "unchanged", "unchecked", "by_hand"]
 LABELS: dict[Verdict, str] = {

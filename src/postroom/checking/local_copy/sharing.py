@@ -7,7 +7,7 @@ from typing import NamedTuple
 from postroom.checking.local_copy.templates import PLACEHOLDER, Templates
 from postroom.checking.verify.environment.installed import list_ignored
 from postroom.core.dotenv import is_settings_file, read_values
-from postroom.core.text import some_of
+from postroom.core.listing import some_of
 from postroom.errors import Invalid
 from postroom.git.repository import Repository
 

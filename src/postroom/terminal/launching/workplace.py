@@ -15,8 +15,8 @@ from postroom.checking.verify.environment.relocation import Relocation
 from postroom.core.address import data_folder, find_daemon
 from postroom.core.console import say, warn
 from postroom.core.file_locks import exclusively
+from postroom.core.listing import some_of
 from postroom.core.request import call, call_anonymously
-from postroom.core.text import some_of
 from postroom.errors import Conflict, NotFound
 from postroom.sandbox.needs import Needs
 from postroom.terminal.checker.connection import Connection

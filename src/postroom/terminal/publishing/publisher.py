@@ -15,8 +15,8 @@ from postroom.core import settings_loader
 from postroom.core.data_folder import data_folder
 from postroom.core.file_locks import exclusively
 from postroom.core.files import write_atomically
+from postroom.core.listing import some_of
 from postroom.core.settings import Settings
-from postroom.core.text import some_of
 from postroom.errors import Conflict, Forbidden, PostroomError
 from postroom.forges import credentials
 from postroom.forges.errors import ForgeError, Temporary, UnknownForge

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.reporting.markdown import render
 from postroom.checking.verify.reporting.summary import MARKS, list_lines
+from postroom.core.listing import some_of
 from postroom.core.markup import code_span, inert, inert_line, prose
 from postroom.core.redaction import Redactor
-from postroom.core.text import some_of
 from postroom.core.work import select_fields
 from postroom.forges.description import sign_evidence
 from postroom.terminal.checker.secrecy import redact_fields

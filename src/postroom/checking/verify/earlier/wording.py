@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from postroom.checking.verify.earlier.work import Loss
 from postroom.checking.verify.evidence.wording import on_one_line
-from postroom.core.text import some_of
+from postroom.core.listing import some_of
 
 MAX_SHOWN = 20
 
