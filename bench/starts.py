@@ -24,7 +24,7 @@ from unattended.issues.publishing.proxy import serve_proxy
 from unattended.runners.repositories import sh
 
 CURRENT = "this version"
-RELEASES = benchmark.size(["0.7.0"], smoke=["0.7.0"])
+RELEASES = benchmark.size(["0.8.0"], smoke=["0.8.0"])
 WARM_UP_ROUNDS = benchmark.size(1, smoke=0)
 IDLE_S = benchmark.size(0.5, smoke=0)
 """The pause after each measurement, in which a daemon ends its background work."""
