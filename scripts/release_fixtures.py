@@ -146,19 +146,22 @@ async def store_steering(admin: Client, data: Path, run: str) -> str:
     return follow_up.id
 
 
-async def store_checked_work(admin: Client, data: Path) -> str:
-    """Let a script complete a todo under `postroom run --check`, and return the todo's id."""
-    todo = await admin.create("cards", TEXT, assignee="carol")
+async def store_checked_work(admin: Client, data: Path) -> tuple[str, str]:
+    """Let a script do a plan of one step under `postroom run --check`, and return the ids of the plan and the step."""
+    clone = Path.home() / f"cards-{data.name}"
+    await asyncio.to_thread(subprocess.run, ["git", "clone", "-q", Path.home() / "shop", clone], check=True, timeout=60)
+    file = Path.home() / "cards.json"
+    file.write_text(json.dumps({"title": "Cards", "queue": "cards", "steps": [{"title": TEXT, "assignee": "carol"}]}))
+    await asyncio.to_thread(run_postroom, data, "plan", "import", file, folder=clone)  # the plan stores its origin
+    todo = (await admin.list_todos()).todos[0]
     postroom = shlex.join([sys.executable, "-m", "postroom"])
     commit = "git -c user.name=test -c user.email=test@example.com commit -qm cards"
     steps = [f"{postroom} todo claim {todo.id}", "echo cards > cards.txt", "git add .", commit]
     steps.append(f"{postroom} todo complete {todo.id}")
     options = ["--name", "carol", "--queue", "cards", "--check", "test -f cards.txt"]
-    clone = Path.home() / f"cards-{data.name}"
-    await asyncio.to_thread(subprocess.run, ["git", "clone", "-q", Path.home() / "shop", clone], check=True, timeout=60)
     await asyncio.to_thread(run_postroom, data, "run", *options, "--", "sh", "-c", " && ".join(steps), folder=clone)
     shutil.rmtree(clone)  # the daemon would read the agent's branch there, and the tests lack the folder
-    return todo.id
+    return todo["plan_id"], todo.id
 
 
 async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
@@ -172,12 +175,13 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
         run = await wait_for_run(admin, todos["run"])
         todos["taken"] = await store_take(admin, data, run)
         todos["steered"] = await store_steering(admin, data, run)
-        todos["checked"] = await store_checked_work(admin, data)
+        checked_plan, todos["checked"] = await store_checked_work(admin, data)
         await admin.request("POST", "/v1/tokens", {"name": "viewer", "role": "reader"})
         invitation = await admin.request("POST", "/v1/invitations", {"name": "guest", "role": "reader"})
         [plan] = [todo.id for todo in (await admin.list_todos()).todos if todo.blocked == "answer"]
         paths = [
             "/v1/invitations",
+            f"/v1/plans/{checked_plan}",
             *await store_planned_work(admin, todos),
             *(f"/v1/{name}" for name in ("agents", "events", "issues", "queues", "refusals", "runs", "tokens")),
             *(f"/v1/todos/{id}" for id in todos.values()),
