@@ -10,10 +10,17 @@ from postroom.cli.main import SECTIONS
 
 JSON_OPTION = ("--json", "Print JSON.")
 """Nearly every command has it, so the page names those that do not."""
+PAGING_OPTIONS = ("-n, --limit ", "--cursor ")
+"""They work alike in every command that lists something, so the page explains them once."""
 
 
 def list_options(context: click.Context) -> list[tuple[str, str]]:
     return [record for parameter in context.command.params if (record := parameter.get_help_record(context))]
+
+
+def is_paging(record: tuple[str, str]) -> bool:
+    option, _ = record
+    return option.startswith(PAGING_OPTIONS)
 
 
 def introduce(context: click.Context) -> str:
@@ -33,7 +40,7 @@ def introduce(context: click.Context) -> str:
 def describe(context: click.Context) -> str:
     """Return a command's help text and options."""
     command = context.command
-    records = [record for record in list_options(context) if record != JSON_OPTION]
+    records = [record for record in list_options(context) if record != JSON_OPTION and not is_paging(record)]
     blocks = []
     for text in filter(None, (command.help, command.epilog)):
         for paragraph in inspect.cleandoc(text).split("\n\n"):
@@ -57,6 +64,17 @@ def describe_json(contexts: list[click.Context]) -> str:
     return f"With `--json`, a command prints JSON instead of text. Only these lack that option: {', '.join(names)}."
 
 
+def describe_paging(contexts: list[click.Context]) -> str:
+    names = []
+    for context in contexts:
+        if any(map(is_paging, list_options(context))):
+            names.append(f"`{context.command_path.removeprefix('postroom ')}`")
+    return (
+        f"These commands print one page at a time: {', '.join(names)}. "
+        "`-n` or `--limit` sets the page size, and `--cursor` continues after an earlier page."
+    )
+
+
 def render() -> str:
     index = ["| Topic | Commands |", "| --- | --- |"]
     for title, names in SECTIONS.items():
@@ -71,4 +89,5 @@ def render() -> str:
         if first_name != context.command_path:
             text = f"The same as `{first_name}`."
         sections += [introduce(context), text]
-    return "\n\n".join(["\n".join(index), aliases, describe_json(contexts), *sections]) + "\n"
+    shared_options = [describe_json(contexts), describe_paging(contexts)]
+    return "\n\n".join(["\n".join(index), aliases, *shared_options, *sections]) + "\n"

@@ -8,6 +8,12 @@ from postroom.core.settings import Settings
 from postroom.server.app import create_app
 
 NOWHERE = Path("/nonexistent")
+OUTPUT = "-Output"
+"""FastAPI adds this to the name of a schema that occurs in requests too."""
+NESTED_NOTE = (
+    "`/openapi.json` also has the objects that are nested in these. "
+    "The [Python reference](python.md#types) explains the fields of todos, plans and messages.\n"
+)
 document = create_app(Settings(data=NOWHERE, config=NOWHERE)).openapi()
 schemas: dict[str, Any] = document["components"]["schemas"]
 
@@ -15,6 +21,11 @@ schemas: dict[str, Any] = document["components"]["schemas"]
 def find_schemas(part: Any) -> list[str]:
     """Return the names of the schemas that a part of the document refers to."""
     return re.findall(r"schemas/([\w-]+)'", str(part))
+
+
+def find_answer(operation: dict[str, Any]) -> Any:
+    """Return a request's successful response."""
+    return next(answer for status, answer in operation["responses"].items() if status.startswith("2"))
 
 
 def list_fields(schema: dict[str, Any]) -> str:
@@ -28,17 +39,22 @@ def describe(method: str, path: str, operation: dict[str, Any]) -> str:
     """Return one request as a row of a table."""
     query = [each["name"] for each in operation.get("parameters", []) if each["in"] == "query"]
     body = [list_fields(schemas[name]) for name in find_schemas(operation.get("requestBody"))]
-    answer = next(answer for status, answer in operation["responses"].items() if status.startswith("2"))
+    answer = find_answer(operation)
     kind = "".join(f"{'list of ' if 'array' in str(answer) else ''}{name}" for name in find_schemas(answer))
-    return f"| `{method.upper()} {path}` | {operation['description']} | {', '.join(query + body)} | {kind} |"
+    description = " ".join(operation["description"].split())
+    return f"| `{method.upper()} {path}` | {description} | {', '.join(query + body)} | {kind.removesuffix(OUTPUT)} |"
 
 
-def find_request_only() -> set[str]:
-    """Return the names of the schemas that are only bodies of requests, whose fields the requests' rows have."""
-    operations = [operation for methods in document["paths"].values() for operation in methods.values()]
-    bodies = find_schemas([operation.get("requestBody") for operation in operations])
-    elsewhere = find_schemas([schemas, *(operation["responses"] for operation in operations)])
-    return set(bodies) - set(elsewhere)
+def find_objects() -> list[str]:
+    """Return the names of the schemas that the rows name as responses, and of the items in batches of todos."""
+    names = set()
+    for methods in document["paths"].values():
+        for operation in methods.values():
+            names.update(find_schemas(find_answer(operation)))
+            if operation.get("tags") == ["todos"]:
+                for body in find_schemas(operation.get("requestBody")):
+                    names.update(find_schemas(schemas[body]))
+    return sorted(name for name in names if "properties" in schemas[name] and not name.endswith("-Input"))
 
 
 def render() -> str:
@@ -50,10 +66,6 @@ def render() -> str:
             parts.setdefault(operation.get("tags", ["state"])[0], []).append(row)
     head = "| Request | Description | Fields | Response |\n| --- | --- | --- | --- |"
     tables = ["\n".join([f"## {name.capitalize()}\n", head, *rows]) for name, rows in parts.items()]
-    request_only = find_request_only()
-    named = [name for name in schemas if name not in request_only and not re.search("-|ValidationError", name)]
-    objects = [
-        f"| {name} | {', '.join(schemas[name]['properties'])} |" for name in named if "properties" in schemas[name]
-    ]
-    last = "\n".join(["## Objects\n", "| Object | Fields |\n| --- | --- |", *objects])
+    objects = [f"| {name.removesuffix(OUTPUT)} | {', '.join(schemas[name]['properties'])} |" for name in find_objects()]
+    last = "\n".join(["## Objects\n", NESTED_NOTE, "| Object | Fields |\n| --- | --- |", *objects])
     return "\n\n".join([*tables, last]) + "\n"

@@ -44,7 +44,8 @@ def _class(node: ast.ClassDef) -> Iterator[str]:
     name = "Client" if node.name.endswith("Verbs") else node.name
     if name == node.name:
         yield from _function(name, methods.get("__init__"), node)
-    if attributes := list(_attributes(node)):
+    attributes = list(_attributes(node))
+    if attributes and name != "NewTodo":  # its fields are the arguments of `create`
         if "__init__" in methods and name == node.name:  # the constructor's arguments may precede them
             yield "Attributes:"
         yield "\n".join(attributes)

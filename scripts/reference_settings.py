@@ -84,9 +84,11 @@ def describe_type(schema: dict[str, Any]) -> str:
         case {"enum": values}:
             return ", ".join(f"`{json.dumps(value)}`" for value in values)
         case {"type": "array", "items": items}:
-            return f"array of {describe_type(items)}"
+            return f"array of {describe_type(items)}" if "enum" in items else f"{describe_type(items)}[]"
         case {"type": "object"} | {"$ref": _}:
             return "table"
+        case {"type": name, "minimum": lowest, "maximum": highest}:
+            return f"{name} {lowest}..{highest}"
     bounds = ", ".join(f"{sign} {schema[key]}" for key, sign in BOUNDS.items() if key in schema)
     return f"{schema.get('format', schema.get('type', 'any'))} {bounds}".strip()
 
@@ -102,6 +104,8 @@ class Setting:
     type: str
     default: str
     description: str
+    own_table: str
+    """The heading of the TOML table that this setting is, if it has keys of its own."""
 
 
 def list_settings(model: type[BaseModel], table: str, prefix: str = "") -> Iterator[Setting]:
@@ -117,6 +121,7 @@ def list_settings(model: type[BaseModel], table: str, prefix: str = "") -> Itera
             continue
         schema = schemas[key]
         default = "required" if field.is_required() else ""
+        heading = ""
         if inner := SEPARATELY_VALIDATED.get(path) or nested_model(field.annotation):
             heading = f"`[[{path}]]`" if schema.get("type") == "array" else f"`[{path}]`"
             nested += list_settings(inner, heading, f"{path}.")
@@ -128,7 +133,14 @@ def list_settings(model: type[BaseModel], table: str, prefix: str = "") -> Itera
         if path in variables:
             description += f" Variable: `{variables[path]}`."
         default = COMPUTED_DEFAULTS.get(path, default)
-        yield Setting(path=path, table=table, type=describe_type(schema), default=default, description=description)
+        yield Setting(
+            path=path,
+            table=table,
+            type=describe_type(schema),
+            default=default,
+            description=description,
+            own_table=heading,
+        )
     yield from nested
 
 
@@ -155,11 +167,18 @@ def render() -> str:
     found = [settings.pop(path) for path in FOUND_BY_INIT if path not in COMMON]
 
     tables: dict[str, list[Setting]] = {}
+    introductions = {}
     for setting in settings.values():
-        tables.setdefault(setting.table, []).append(setting)
+        if setting.own_table:
+            introductions[setting.own_table] = setting.description
+        else:
+            tables.setdefault(setting.table, []).append(setting)
     blocks = ["## Common settings", format_table(common, with_paths=True)]
     for heading, rows in tables.items():
-        blocks += [f"## {heading}", format_table(rows)]
+        blocks.append(f"## {heading}")
+        if heading in introductions:
+            blocks.append(introductions[heading])
+        blocks.append(format_table(rows))
         if heading == found[0].table:
             blocks += ["### Settings that `init` owns", INIT_NOTE, format_table(found)]
     return "\n\n".join(blocks) + "\n"

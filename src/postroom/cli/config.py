@@ -42,7 +42,7 @@ class Setting(NamedTuple):
 def config() -> None:
     """Show every setting, and where it comes from.
 
-    That includes each runner's settings, with those from the .postroom.toml of its base as last fetched.
+    A runner's settings include those in .postroom.toml on its base branch, as last fetched.
     Secrets are shown as an ellipsis.
     """
     settings = load_settings({})

@@ -36,15 +36,17 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 @click.option("-y", "--yes", is_flag=True, help="Ask no questions, for scripts.")
 @click.option("--program", help="Agent program. By default the first installed of claude, codex, opencode and others.")
 @click.option("--fallback", metavar="PROGRAM", multiple=True, help="Switch to this program at a usage limit.")
-@click.option("--reviewer", metavar="PROGRAM", help='Review each change with this program, at a cost; "" for none.')
+@click.option(
+    "--reviewer", metavar="PROGRAM", help='Review each change with this program, which costs money; "" for none.'
+)
 @click.option("--personal-files/--no-personal-files", default=None, help="Give the agent your instructions and skills.")
 @click.option(
     "--mcp-server", metavar="NAME", multiple=True, help="Let the sandboxed agent use this MCP server of yours."
 )
 @click.option("--setup", metavar="COMMAND", help='Shell command that prepares a workspace; "" for none.')
 @click.option("--check", metavar="COMMAND", help='Shell command that must pass before publishing; "" for none.')
-@click.option("--no-trial", is_flag=True, help="Do not run setup and check to prove them.")
-@click.option("--strict", is_flag=True, help="Exit with 1 unless the check of every subproject is proved.")
+@click.option("--no-trial", is_flag=True, help="Do not try out the setup and the check.")
+@click.option("--strict", is_flag=True, help="Exit with 1 unless the check of every subproject passes the trial.")
 @click.option(
     "--ask-agent", is_flag=True, help="Let the agent find the checks if Postroom cannot detect them. This costs money."
 )
@@ -95,7 +97,7 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], databa
     """Connect this repository: labelled issues become pull requests.
 
     Without a forge, it sets up a runner for `postroom do`.
-    Says what it will do and what the agent may do, and asks before it changes anything. Idempotent.
+    It shows what it will do and what the agent may do, and asks before it changes anything. It is safe to repeat.
     On a terminal without --yes, the exit code is 1 if the trial finds no working check, or the agent cannot start.
     """
     settings, options, terminal = load_settings({}), Options(**flags), Terminal(yes=yes)

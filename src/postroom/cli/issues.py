@@ -81,7 +81,7 @@ def show(issue: str) -> None:
 @issues.command()
 @click.argument("issue")
 def release(issue: str) -> None:
-    """Publish work that is held because of a secret, auto-merge, or a request that is not public."""
+    """Publish work that was held back because of a secret, auto-merge, or a request that is not public."""
     _show(call("POST", f"/v1/issues/{quote(issue, safe='')}/release"))
 
 

@@ -91,7 +91,7 @@ def show(id: str | None) -> None:
 
 @plan.command()
 @click.argument("id", type=Id("plan"), required=False)
-@click.option("--draft", is_flag=True, help="Open a draft. A result that is not tested needs this.")
+@click.option("--draft", is_flag=True, help="Open a draft. This is required if the plan's result is not tested.")
 def publish(id: str | None, draft: bool) -> None:
     """Push a plan's tested commit to a branch of its own, and open or update its pull request.
 

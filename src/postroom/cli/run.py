@@ -32,17 +32,27 @@ def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
 @click.option("--name", help="Agent name. Default: the current directory's name.")
 @click.option("-q", "--queue", "queues", type=QUEUE, multiple=True, help="Queue to watch. Default: inbox.")
 @click.option("--channel", "channels", multiple=True, help="Subscribe to this channel.")
-@click.option("--check", metavar="COMMAND", help="Complete its todos only if this test command shows no new failure.")
+@click.option("--check", metavar="COMMAND", help="Complete a todo only if this test command shows no new failure.")
 @click.option("--check-turns", is_flag=True, help="With --check, also check the turns that change code without a todo.")
-@click.option("--check-timeout", type=Duration(), help="How long one run of that command may take. Default: 30m.")
-@click.option("--worktree", is_flag=True, help="Work in a git worktree and branch for this --name.")
+@click.option("--check-timeout", type=Duration(), help="Time limit for one run of the check. Default: 30m.")
+@click.option("--worktree", is_flag=True, help="Give the agent its own git worktree and branch, named after --name.")
 @click.option(
-    "--env", metavar="NAME=VALUE", multiple=True, help="Set a variable, in which {name} and {port} are its own."
+    "--env",
+    metavar="NAME=VALUE",
+    multiple=True,
+    help="Set a variable. In the value, {name} and {port} differ for each agent and each check.",
 )
-@click.option("--prepare", metavar="COMMAND", help="Make a new database with this, for the worktree and each check.")
-@click.option("-y", "--yes", is_flag=True, help="Agree beforehand, for this launch and later ones.")
 @click.option(
-    "--forget", is_flag=True, is_eager=True, expose_value=False, callback=_forget, help="Forget the answer, and exit."
+    "--prepare", metavar="COMMAND", help="Command that makes a fresh database, in a new worktree and before each check."
+)
+@click.option("-y", "--yes", is_flag=True, help="Give that consent without a question, also for later launches.")
+@click.option(
+    "--forget",
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    callback=_forget,
+    help="Withdraw that consent, and exit.",
 )
 @click.argument("command", nargs=-1, required=True)
 def run(
@@ -61,7 +71,8 @@ def run(
 ) -> None:
     """Start an agent program that gets todos and messages.
 
-    If no daemon is running, asks once whether it may start one, connect the program, and pre-approve Postroom's tools.
+    If no daemon is running, this asks once for your consent to start one, connect the program, and pre-approve
+    Postroom's tools.
 
     Put -- before the command: postroom run -- claude --continue
     """

@@ -106,7 +106,7 @@ def list_runners() -> None:
 
 @runner.command("verify")
 def verify_work() -> int:
-    """Within a run, print the report on the agent's present files.
+    """For the agent of a run: check its current files, and print the report.
 
     The exit code is 0 only if the checks pass.
     """
@@ -118,10 +118,10 @@ def verify_work() -> int:
 @runner.command("screenshot")
 @click.argument("pages", metavar="PAGE...", nargs=-1, required=True)
 def photograph_work(pages: tuple[str, ...]) -> int:
-    """Within a run, take screenshots with the agent's present files.
+    """For the agent of a run: take screenshots of the application with its current files.
 
     A PAGE is a path with any steps, such as '/search -> fill Query = tea -> press Enter'. The pictures are saved in
-    a temporary folder. The exit code is 0 only if each page has one.
+    a temporary folder. The exit code is 0 only if there is a picture of each page.
     """
     report = _await_report("/v1/runners/screenshot", {"pages": pages})
     lines = [report["text"]]
@@ -145,7 +145,7 @@ def _await_report(path: str, body: dict[str, Any] | None = None) -> Any:
 @runner.command("try", cls=click.Command)
 @click.argument("name", type=RUNNER)
 def try_runner(name: str) -> int:
-    """Prove a runner's setup and check in a fresh workspace.
+    """Try out a runner's setup and check in a fresh workspace.
 
     The check must pass on the base, and fail on broken code. Otherwise the exit code is 1.
     """
@@ -253,7 +253,7 @@ def resume(name: str) -> None:
 @runner.command()
 @click.argument("todo", type=Id("todo"))
 def start(todo: str) -> None:
-    """Start a todo although the base is broken, for example the one that repairs it."""
+    """Start a todo although the tests are broken on the base, for example the todo that repairs them."""
     runners = call("POST", f"/v1/todos/{todo}/start")
     output.answer(runners, f"{short(todo)} and its follow-ups no longer wait for the base.")
 

@@ -53,7 +53,7 @@ COLUMNS = [
 @priority
 @click.option("--for", "assignee", type=AGENT, help="Only this agent may claim the todos.")
 @click.option("--max-attempts", type=click.IntRange(1, 100), help="Attempt limit. The queue's by default.")
-@click.option("--subject", help="Lets a runner continue one branch in every run.")
+@click.option("--subject", help="The todos' subject, which makes a runner continue the same branch.")
 def create(name: str, **definition: Any) -> None:
     """Create a schedule, or replace the one with this name."""
     if definition["timezone"] and not definition["cron"]:

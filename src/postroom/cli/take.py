@@ -47,7 +47,7 @@ def take(work: str) -> int:
     """Stop an agent, and continue its conversation yourself, in its workspace and sandbox.
 
     WORK is an issue such as acme/shop#7, or the id of a todo or run. When you exit, Postroom asks whether to check and
-    publish the work. If the terminal hangs up, it only saves.
+    publish the work. If the terminal hangs up, the work is only saved.
     """
     if not (os.isatty(0) and os.isatty(1)):
         hint = "over ssh, add -t; to give the agent more work instead: postroom todo follow-up ID TEXT"

@@ -45,16 +45,31 @@ class _StartCommand(Command):
 @click.argument("task", required=False)
 @click.option("--check", metavar="COMMAND", help="Complete a step only if this test command shows no new failure.")
 @click.option("--lead", metavar="COMMAND", help="The lead's agent program, with its options.")
-@click.option("--worker", "workers", metavar="COMMAND", multiple=True, help="The same for each worker. Default: two.")
+@click.option(
+    "--worker",
+    "workers",
+    metavar="COMMAND",
+    multiple=True,
+    help="A worker's agent program, with its options. Repeat it for each worker. Default: two workers.",
+)
 @click.option(
     "--env",
     metavar="NAME=VALUE",
     multiple=True,
-    help="Set a variable, in which {name} and {port} are each agent's own.",
+    help="Set a variable. In the value, {name} and {port} differ for each agent and each check.",
 )
-@click.option("--prepare", metavar="COMMAND", help="Make a new database with this, for each worktree and each check.")
+@click.option(
+    "--prepare",
+    metavar="COMMAND",
+    help="Command that makes a fresh database, in each new worktree and before each check.",
+)
 @click.option("--detach", is_flag=True, help="Do not show the team's window.")
-@click.option("-y", "--yes", is_flag=True, help="Ask nothing, and agree to what `postroom run` asks.")
+@click.option(
+    "-y",
+    "--yes",
+    is_flag=True,
+    help="Without asking, start the daemon, connect the programs and pre-approve Postroom's tools.",
+)
 def start(
     task: str | None,
     check: str | None,
@@ -67,7 +82,7 @@ def start(
 ) -> None:
     """Open a tmux window with a lead and its workers, each in a worktree, and give the lead the TASK.
 
-    Called again, it restarts whoever is missing, with the remembered options and the agent's conversation.
+    If you call it again, it restarts each missing agent with the remembered options and its earlier conversation.
     """
     clone = require_repository("a team")
     _refuse_wrong_task(task)
@@ -123,9 +138,9 @@ def stop() -> None:
 @team.command()
 @click.option("-y", "--yes", is_flag=True, help="Remove without asking.")
 def clean(yes: bool) -> None:
-    """Remove the agents' worktrees, branches, refs and copies whose work is merged, and name the others.
+    """Remove the agents' worktrees, branches, refs and check copies if their work is merged, and list what is kept.
 
-    It lists them and asks first. Without a terminal and without --yes, it only lists.
+    The command asks first. Without a terminal and without --yes, it only prints the list.
     """
     from postroom.cli.team_clean import clean_up  # slow to load
 

@@ -65,9 +65,14 @@ def _check_hosts(_context: click.Context, _option: click.Parameter, hosts: Seque
 @click.option("--setup", metavar="COMMAND", help="Install the dependencies with this command.")
 @click.option("--check", metavar="COMMAND", help="Run the tests with this command.")
 @click.option(
-    "--env", metavar="NAME=VALUE", multiple=True, help="With --local, set a variable. It may have {name} and {port}."
+    "--env",
+    metavar="NAME=VALUE",
+    multiple=True,
+    help="With --local, set a variable. The value may use {name} and {port}.",
 )
-@click.option("--prepare", metavar="COMMAND", help="With --local, make a new database with this before each run.")
+@click.option(
+    "--prepare", metavar="COMMAND", help="With --local, a command that makes a fresh database before the tests."
+)
 @click.option("--redetect", is_flag=True, help="Look for the checks and their hosts again.")
 @click.option(
     "--allow-host",

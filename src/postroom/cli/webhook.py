@@ -122,7 +122,7 @@ def rotate(name: str, **new: Any) -> None:
 @source.command()
 @name_argument
 def remove(name: str) -> None:
-    """Remove a source, and the token that init has saved for it alone.
+    """Remove a source, and the token that init has saved for it unless another source uses that token.
 
     Its events and todos stay, and so does its runner; `postroom init --remove` removes that too.
     """

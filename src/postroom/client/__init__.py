@@ -125,7 +125,7 @@ class Client(ClaimVerbs, QueueVerbs, PlanVerbs, ScheduleVerbs, MessageVerbs, Res
 
     @property
     def http(self) -> "httpx2.AsyncClient":
-        """An httpx2 client for the daemon. Once accessed it carries all calls, so its settings apply, but is slower."""
+        """An httpx2 client for the daemon. Once you access it, all calls use it and its settings, which is slower."""
         return self._transport.use_httpx()
 
     @http.setter

@@ -71,7 +71,7 @@ class ClaimVerbs(TodoVerbs):
         Under `postroom run --check`, wait for the verdict, and raise `CheckFailed` if the work is sent back.
 
         Args:
-            lease_id: Needed if you pass an id rather than the claimed `Todo`. So too for `fail`, `release` and `ask`.
+            lease_id: Needed if you pass an id rather than the claimed `Todo`. Likewise in `fail`, `release` and `ask`.
             result: Any JSON value. A result over 1 MiB is replaced by a placeholder.
         """
         todo = await self._end("POST /v1/todos/{id}/complete", id, lease_id, result=result)

@@ -75,14 +75,14 @@ class Question(Record):
 
 
 class SuiteCounts(Record):
-    """What a check without a new failure has shown."""
+    """The test counts of a check that has shown no new failure."""
 
     passed: int
     """0 if only the command's exit code was seen."""
     new: int
-    """How many of those `base` does not have."""
+    """How many of the passed tests are not in `base`."""
     base: str
-    """The name of the commit with which they were compared."""
+    """The name of the commit with which the results were compared."""
     has_old_failures: bool
     failing: int
     """How many test functions fail as on `base`."""
@@ -108,11 +108,11 @@ class Work(Record):
     branch: str | None
     commit: str | None
     is_uncommitted: bool
-    """Postroom has made `commit` of the folder's files, so `branch` lacks it."""
+    """Postroom has made `commit` from uncommitted files, so it is not on `branch`."""
     is_tested: bool
     """The check passes on `commit`, which has the work of all predecessors."""
     tests: SuiteCounts | None
-    """Only if `is_tested`, or if nothing but old failures keep it from that."""
+    """Set if `is_tested` is true, or is false only because of old failures."""
     subfolder: str
     """Where the check has run, if not in the repository's root."""
     base: str | None
@@ -120,11 +120,11 @@ class Work(Record):
     is_whole_plan: bool
     """The report is about all changes since the plan's start."""
     lasting_warnings: list[str]
-    """Those of the warnings that the check of a later step cannot clear."""
+    """The warnings that the check of a later step cannot clear."""
     dropped: list[str]
-    """The ids of the earlier steps whose whole work it has merged, and then taken out on purpose."""
+    """The ids of the earlier steps whose work the agent has merged, and then removed entirely on purpose."""
     run_id: str | None
-    """The run that has made it, if a runner has."""
+    """The run that has done the work, if a runner has done it."""
     has_foreign_code: bool
     """Whether `commit` has code from a fork."""
     unapproved: list[str]
@@ -144,7 +144,8 @@ class Predecessor(Record):
     note: str | None
     result: Any
     result_omitted: bool
-    """The results exceed 256 KiB, or the todo is from a list or a create. Use `get` to read this one."""
+    """`result` is left out: the results exceed 256 KiB, or the todo comes from a list or `create`. Call `get` for
+    it."""
     work: Work | None
 
 
@@ -175,11 +176,12 @@ class Todo(Record):
     """Its predecessors, with their results."""
     work: Work | None
     merge_command: str | None
-    """Merges the commits of its predecessors in the caller's repository."""
+    """A shell command that merges the predecessors' commits in the caller's repository."""
     warnings: list[str]
-    """Only from a claim by an agent with a check: what it should know about its folder."""
+    """Warnings about the agent's folder. Set only in a claim by an agent that has a check."""
     check: dict[str, Any] | None
-    """Only from such a claim: [the command and its known failures](../terminal/done.md#what-the-agent-gets)."""
+    """[The check's command and known failures](../terminal/done.md#what-the-agent-gets). Set only in the same
+    claims."""
     plan_title: str | None
     """The title of a step's plan. Only the command line and agent programs get it."""
     attempt: int

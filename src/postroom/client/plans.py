@@ -20,7 +20,7 @@ class Step(Record):
     queue: str
     title: str
     status: Literal["waiting", "blocked", "held", "running", "failed", "dead", "cancelled", "done"]
-    """`held` waits for a predecessor that did not succeed."""
+    """A `held` step waits for a predecessor that did not succeed."""
     blocked: Literal["approval", "answer", "dependency", "subject"] | None
     owner: str | None
     assignee: str | None
@@ -31,13 +31,13 @@ class Step(Record):
 
 
 class PlanResult(Record):
-    """[What a plan has left](../terminal/done.md#the-result) in one repository."""
+    """[The result of a plan](../terminal/done.md#the-result) in one repository."""
 
     status: Literal["tested", "not_tested", "unmerged"]
     text: str
     """The result in a few sentences, without the warnings."""
     is_green: bool
-    """It is tested, without a warning or a failure."""
+    """The result is tested, and has no warning or failure."""
     repository: str | None
     branch: str | None
     commit: str | None
@@ -58,7 +58,7 @@ class Plan(Record):
     steps: list[Step]
     """Oldest first. Empty in lists."""
     results: list[PlanResult]
-    """Once it is done: one for each repository in which its steps have left commits. Empty in lists."""
+    """One for each repository in which the steps have left commits. Empty in lists, and until the plan is done."""
     added: int
     """How many steps the call has created."""
     created_by: str

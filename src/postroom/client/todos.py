@@ -65,13 +65,13 @@ class TodoVerbs(Verbs):
             available_at: When the todo can be claimed, with a time zone.
             follows: The id of a todo that has to end first.
             after: The todos that must be done first, or their ids. See [plans](../queue/plans.md).
-            on_failure: What happens to this todo if one of those fails for good; `hold` by default.
-            wait_for: `done` does not wait for the merge of their pull requests.
+            on_failure: What happens to this todo if a todo in `after` fails for good; `hold` by default.
+            wait_for: With `done`, this todo does not wait until the pull requests of `after` are merged.
             subject: Todos with the same subject run one at a time, in order.
             trusted: False makes runners wait for approval.
             id: Your own id, starting with `td_`. Repeating the call then returns the same todo, even a finished one.
             connection: A connection of psycopg or Django, or SQLAlchemy's session or connection, whose transaction
-                the todo joins. Embedded on PostgreSQL only.
+                the todo joins. Needs `connect` with PostgreSQL.
         """
         arguments = {
             "queue": queue,

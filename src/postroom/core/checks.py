@@ -36,7 +36,7 @@ class Service:
     host: str = ""
     """An additional host name for the service, such as `db`."""
     user: str = ""
-    """Account with all rights, besides the server's usual one."""
+    """Account with all rights to create, besides the server's default account."""
     password: str = ""
     """Password of that account."""
     database: str = ""
@@ -52,13 +52,13 @@ class Check:
     setup: str = ""
     """Shell command that installs dependencies, such as `npm ci`."""
     prepare: str = ""
-    """Shell command that runs before each `command`, for what depends on the sources, such as a build."""
+    """Shell command that runs before each `command`, for steps that depend on the sources, such as a build."""
     command: str = ""
-    """Shell command that must pass. A test runner that is not watched can write its report to `{report}`."""
+    """Shell command that must pass. A test runner that Postroom does not support can write a report to `{report}`."""
     only: str = ""
-    """Shell command that runs just the test files `{files}`, for a test runner that is not watched."""
+    """Shell command that runs just the test files `{files}`, for a test runner that Postroom does not support."""
     coverage: str = ""
-    """Your own way to measure lines: a shell command that runs `{tests}`, and writes a report to `{coverage}`."""
+    """Your own shell command for measuring coverage. It runs `{tests}`, and writes a report to `{coverage}`."""
     tests: list[str] = field(default_factory=list)
     """Patterns for its test files, relative to `directory`. By default, the usual names."""
     environment: dict[str, str] = field(default_factory=dict)
@@ -66,7 +66,7 @@ class Check:
     tools: dict[str, str] = field(default_factory=dict)
     """Versions of `python`, `node` or any conda-forge package, such as `{ python = "3.12", gettext = "*" }`."""
     services: list[Service] = field(default_factory=list)
-    """Servers that start empty before `prepare`, in the sandbox: names, or tables."""
+    """Servers that start empty in the sandbox, before `prepare`. Each is a name or a table."""
 
 
 def parse_checks(tables: Any) -> list[Check]:

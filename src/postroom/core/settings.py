@@ -148,9 +148,10 @@ class Runner(Table):
     arguments: list[str] = []
     """Extra command-line arguments for the program, such as `["--model", "opus"]` or permission flags."""
     protocol: Protocol | None = None
-    """`acp` for the Agent Client Protocol, or `stdin`. With `arguments`, `gemini`, `copilot` and `qwen` need it too."""
+    """`acp` for the Agent Client Protocol, or `stdin` for a script. By default, the program's name decides, but
+    `gemini`, `copilot` and `qwen` default to `stdin` if you set `arguments`."""
     allow_tools: list[Annotated[str, AfterValidator(_check_rule)]] = []
-    """What an ACP program is granted outside the sandbox, such as `edit` and `execute(make *)`."""
+    """What an `acp` program may do when there is no sandbox, such as `edit` and `execute(make *)`."""
     fallback: Annotated[list[Annotated[Fallback, BeforeValidator(_name_program)]], Field(max_length=10)] = []
     """Programs that take over, in this order, at a usage limit, an expired login or an outage."""
     environment: dict[str, str] = {}
@@ -180,9 +181,9 @@ class Runner(Table):
     check: Annotated[str, AfterValidator(check_command)] = ""
     """Shell command that a change must pass, such as `npm test`. `init` finds it, or writes several as `checks`."""
     only: Annotated[str, AfterValidator(check_only)] = ""
-    """Shell command that runs just the test files `{files}`, for a test runner that is not watched."""
+    """Shell command that runs just the test files `{files}`, for a test runner that Postroom does not support."""
     coverage: Annotated[str, AfterValidator(check_coverage)] = ""
-    """Your own way to measure lines: a shell command that runs `{tests}`, and writes a report to `{coverage}`."""
+    """Your own shell command for measuring coverage. It runs `{tests}`, and writes a report to `{coverage}`."""
     checks: Annotated[list[Check], BeforeValidator(parse_checks)] = []
     """Several checks, instead of `check` or after it."""
     unchecked: list[str] = []
@@ -190,23 +191,24 @@ class Runner(Table):
     left_out: dict[str, str] = {}
     """Test files and steps of CI that the checks do not run, as patterns, each with its reason."""
     from_ci: Annotated[dict[str, str], AfterValidator(check_from_ci)] = {}
-    """The CI files that the checks were proved against. If they change, the proof is repeated."""
+    """The CI files with which the checks were compared. If they change, the checks are tried out again."""
     provisional: str = ""
-    """A mark that lets a newer recipe in `.postroom.toml` replace the runner's commands, unless you edited them."""
+    """A checksum that lets newer commands in `.postroom.toml` replace the runner's, unless you have edited them."""
     preview: Annotated[Preview | None, BeforeValidator(parse_preview)] = None
     """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
     ci: bool = False
     """Whether the checks get `CI=true`, so that tools such as Jest are as strict as in the project's CI."""
     clean_check: bool = False
-    """Whether checks run in a clean checkout of the commit, which no agent enters, instead of the agent's workspace."""
+    """Whether checks run in a clean checkout of the commit, instead of the agent's workspace."""
     check_merge: bool = False
-    """Whether a change is checked as merged into its target branch, and again when that moves. Needs `clean_check`."""
+    """Whether to check a change merged with its target branch, and again when that branch moves. Needs
+    `clean_check`."""
     pause_on_broken_base: bool = False
     """Whether the runner pauses while much of the test suite fails or cannot run on the base. Needs `clean_check`."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
     evidence: bool = False
-    """Whether the check also runs on the base, on the base with the new tests, and on the change with the old ones."""
+    """Whether the check also runs on the base, on the base with the new tests, and on the change with the old tests."""
     tests: list[str] = []
     """Patterns for the test files, such as `checks/*`. By default, the usual names of folders and files."""
     reviewer: str = ""
@@ -214,7 +216,7 @@ class Runner(Table):
     reviewer_arguments: list[str] = []
     """Extra command-line arguments for the reviewer."""
     review_budget_usd: Annotated[float, Field(gt=0, le=10_000)] | None = None
-    """Cost at which a review stops, if its program reports one. It also applies to reviews of pull requests."""
+    """Cost at which a review stops, if its program reports costs. It also applies to reviews of pull requests."""
     secret_scanner: str = ""
     """Shell command that reads the unpublished commits as patches from stdin, and fails if they have a secret."""
     author: Annotated[str, AfterValidator(_check_author)] = ""
@@ -230,7 +232,8 @@ class Runner(Table):
     registry_logins: list[Annotated[str, AfterValidator(_check_host)]] = []
     """Hosts of package registries to which Postroom adds your login, outside the sandbox and for downloads only."""
     personal_files: bool = False
-    """Whether the agent gets your instructions, skills and subagents, from your home and untracked in your clone."""
+    """Whether the agent gets your instructions, skills and subagents from your home folder and from untracked files in
+    your clone."""
     mcp_servers: list[str] = []
     """Your MCP servers that the agent in the sandbox may call. They run outside it, with your rights."""
     install_tools: bool = False
@@ -248,7 +251,7 @@ class Runner(Table):
     silence_limit_s: Annotated[int, Field(ge=1, le=86_400)] | None = None
     """How long the program may print nothing, in seconds. The default is 900, and no limit for a custom program."""
     memory_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] | None = None
-    """Memory for each turn, setup, check or preview, with all that it starts. See also the top-level `at_once`."""
+    """Memory limit for each turn, setup, check or preview, including its child processes. See also `at_once`."""
     process_limit: Annotated[int, Field(ge=1)] | None = None
     """Maximum number of processes (not threads) in each turn, setup, check or preview. Unset means no limit."""
     runs_an_hour: Annotated[int, Field(ge=1)] = 20
@@ -303,9 +306,10 @@ class Settings(Table):
     machine: AgentName | None = None
     """This machine's name in `status` and on the pages. By default, its host name at the daemon's first start."""
     lost_after_s: Annotated[int, Field(ge=60, le=30 * 86_400)] = 900
-    """Seconds that another machine may be offline before this one redoes that machine's unpublished work."""
+    """Seconds that another machine may be offline before this machine redoes its unpublished work."""
     at_once: Annotated[int, Field(ge=1, le=20)] | None = None
-    """Maximum number of concurrent runs of all runners together. They share half of the memory by default."""
+    """Maximum number of concurrent runs of all runners together. By default, they share half of the machine's
+    memory."""
     daily_budget_usd: Dollars | None = None
     """What all runners together may spend in a UTC day. At the limit, the work is saved and waits."""
     issue_budget_usd: Dollars | None = None
@@ -323,17 +327,17 @@ class Settings(Table):
     origin: dict[str, str] = {}
     """Internal: the flag or environment variable that supplied each overridden setting."""
     source: list[dict[str, Any]] = []
-    """Sources of incoming webhooks. Reloaded when the file changes."""
+    """Forges, trackers and other services that send webhooks or are polled."""
     gita: Gita = Gita()
-    """Use of the gita repository registry."""
+    """How Postroom uses gita, a registry of repositories."""
     opencode: list[OpencodeServer] = []
     """opencode servers whose sessions receive messages."""
     webhook: Annotated[list[WebhookReceiver], UNIQUE_NAMES] = []
     """Remote agents that receive messages as outgoing webhooks."""
     runner: Annotated[list[Runner], UNIQUE_NAMES] = []
-    """Agent programs that are started automatically for todos. Reloaded when the file changes."""
+    """Agent programs that are started automatically for todos."""
     notify: Annotated[list[NotifyTarget], UNIQUE_NAMES] = []
-    """Targets of notifications. Reloaded when the file changes."""
+    """Targets of notifications."""
 
     @property
     def database_url(self) -> str:

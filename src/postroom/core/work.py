@@ -39,14 +39,14 @@ class Checkout:
 
 @dataclass(frozen=True, kw_only=True)
 class SuiteCounts:
-    """What a check without a new failure has shown."""
+    """The test counts of a check that has shown no new failure."""
 
     passed: int = 0
     """0 if only the command's exit code was seen."""
     new: int = 0
-    """How many of those `base` does not have."""
+    """How many of the passed tests are not in `base`."""
     base: str = ""
-    """The name of the commit with which they were compared."""
+    """The name of the commit with which the results were compared."""
     has_old_failures: bool = False
     failing: int = 0
     """How many test functions fail as on `base`. A linter's old findings are not counted."""
@@ -86,11 +86,11 @@ class Work(Checkout):
     clone: str | None = None
     """The main folder of the clone, which outlasts a worktree."""
     is_uncommitted: bool = False
-    """Postroom has made `commit` of the folder's files, so `branch` lacks it."""
+    """Postroom has made `commit` from uncommitted files, so it is not on `branch`."""
     is_tested: bool = False
     """The check passes on `commit`, which has the work of all predecessors."""
     tests: SuiteCounts | None = None
-    """Only if `is_tested`, or if nothing but old failures keep it from that."""
+    """Set if `is_tested` is true, or is false only because of old failures."""
     subfolder: str = ""
     """Where the check has run, if not in the repository's root."""
     base: str | None = None
@@ -98,11 +98,11 @@ class Work(Checkout):
     is_whole_plan: bool = False
     """The report is about all changes since the plan's start, and not only about those of this last step."""
     lasting_warnings: list[str] = field(default_factory=list)
-    """Those of the warnings that the check of a later step cannot clear, such as that earlier work was dropped."""
+    """The warnings that the check of a later step cannot clear, such as that earlier work was dropped."""
     dropped: list[str] = field(default_factory=list)
-    """The ids of the earlier steps whose whole work it has merged, and then taken out on purpose."""
+    """The ids of the earlier steps whose work the agent has merged, and then removed entirely on purpose."""
     run_id: str | None = None
-    """The run that has made it, if a runner has."""
+    """The run that has done the work, if a runner has done it."""
     has_foreign_code: bool = False
     """Whether `commit` has code from a fork."""
     unapproved: list[str] = field(default_factory=list)

@@ -54,13 +54,13 @@ async def await_duties(
     version: str = "",
     wait_s: Annotated[float, Query(ge=0, le=50)] = 0,
 ) -> Duties:
-    """Long-poll until a checker's duties differ from those with this version."""
+    """Long-poll until a checker's duties have changed since `version`."""
     return await while_connected(request.receive, checkers.await_duties(caller, id, version, wait_s))
 
 
 @router.put("/{id}/problem", status_code=204)
 async def record_problem(id: Id, problem: CheckerProblem, checkers: Service, caller: Caller) -> None:
-    """Say why a checker's command is not expected to work. `status` reports that until the command gives a verdict."""
+    """Report why a checker's command will not work. `status` shows this until the command gives a verdict."""
     await checkers.record_problem(caller, id, problem)
 
 

@@ -75,7 +75,7 @@ class ApiSettings(BaseModel):
     replies: bool = False
     """Whether to post status, questions and failures in the issue or thread that a todo came from."""
     publish: bool = False
-    """Whether to push a finished run and open a pull request: on this forge, or else on the runner's `publish_to`."""
+    """Whether to push finished work and open a pull request, on this forge or else at the runner's `publish_to`."""
     disclose: bool = False
     """Whether work on this source's private issues may be published in a public repository without approval."""
     fork: Annotated[str, AfterValidator(_check_fork)] = ""
@@ -87,15 +87,15 @@ class ApiSettings(BaseModel):
     yield_to_pull_requests: bool = False
     """Whether an issue waits while somebody else's open pull request would close it."""
     wait_for_blockers: bool = False
-    """Whether an issue waits while its tracker marks it as blocked by an open one."""
+    """Whether an issue waits while its tracker marks it as blocked by another open issue."""
     respond_to: Literal["comments", "mentions"] | None = None
-    """Which trusted comments on its issue or pull request reach the agent: all, or those that mention Postroom."""
+    """Which trusted comments on an issue or pull request reach the agent: all, or those that mention Postroom."""
     push_to_pull_requests: bool = False
     """Whether the label or a mention on a person's pull request lets Postroom push to it. Needs `publish`."""
     review_pull_requests: bool = False
     """Whether `@NAME review`, or a review request to a bot account, starts a review. Needs `publish` and `replies`."""
     repair_authors: list[str] = []
-    """Accounts, such as `renovate[bot]`, whose pull requests get a repair pushed to their branch once a check fails."""
+    """Accounts such as `renovate[bot]`. If CI fails on one of their pull requests, Postroom pushes a repair to it."""
     ignore_checks: list[str] = []
     """Names of CI checks whose failure starts no repair, with `*` and `?` as wildcards."""
 

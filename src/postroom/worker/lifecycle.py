@@ -40,7 +40,7 @@ class Worker:
         lease_s: How long todos stay claimed after this worker dies.
         time_limit_s: A handler call that takes longer is interrupted, and its attempt fails. No limit by default.
         shutdown_s: How long a stop waits for running handlers before it interrupts them. No limit by default.
-        prefetch: The most todos claimed beyond the free slots while handlers are fast. 0 turns prefetching off.
+        prefetch: How many todos may be claimed in advance while handlers are fast. 0 turns prefetching off.
         on_error: Called with each unexpected error and its todo, if there is one. Errors are logged in any case.
     """
 

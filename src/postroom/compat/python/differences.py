@@ -15,7 +15,7 @@ DIFFERENCES = (
     ),
     Difference(
         old="`wait_s`, `flush_s`, `clock`, `jitter` and `keys` of `Worker` and `Client`; `Client(transport=…)`",
-        now="The first five are accepted, but the library times its own requests. "
+        now="The five options are accepted, but the library times its own requests. "
         "`stream` and a worker's heartbeats bypass `transport`.",
     ),
     Difference(

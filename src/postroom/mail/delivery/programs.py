@@ -73,15 +73,16 @@ class Program(BaseModel):
     dialog: list[Pattern]
     """Regular expressions, any of which shows that a dialog is waiting for the user."""
     command: list[Pattern] = []
-    """Regular expressions whose group is what a dialog asks to run. They span rows, without frames or indentation."""
+    """Regular expressions that capture the command for which a dialog asks permission. They match across rows, without
+    frames or indentation."""
     error: list[Pattern] = []
-    """Regular expressions whose group `message` is the error that has ended a turn. They span rows."""
+    """Regular expressions that capture, as `message`, the error that has ended a turn. They match across rows."""
     error_style: Pattern = re.compile("")
-    """Regular expression that the screen with its escape sequences must match too, if only colour marks an error."""
+    """If only colour marks an error, a regular expression that the screen's escape sequences must match as well."""
     entry: Pattern = re.compile(r"(?!)")
     """Regular expression for a row that shows that the conversation has gone on after an error."""
     retrying: list[Pattern] = []
-    """Regular expressions like `error` for an error that the program retries. The group `wait` says when."""
+    """Like `error`, for an error that the program retries by itself. The group `wait` captures the delay."""
     submit: Annotated[str, Field(pattern=r"^[A-Za-z][A-Za-z0-9-]{0,15}$")] = "Enter"
     """The tmux name of the key that submits the input."""
     submit_delay_s: Annotated[float, Field(ge=0, le=5)] | None = None

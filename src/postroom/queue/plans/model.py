@@ -68,7 +68,7 @@ class PlanStep:
     queue: str
     title: str
     status: StepStatus
-    """`held` waits for a predecessor that did not succeed. `failed` will be retried."""
+    """A `held` step waits for a predecessor that did not succeed. `failed` will be retried."""
     blocked: Blocked | None = None
     owner: str | None = None
     assignee: str | None = None
@@ -96,7 +96,7 @@ class Plan:
     steps: list[PlanStep] = field(default_factory=list)
     """Empty in lists. Steps that retention has deleted are only in `counts`."""
     results: list[PlanResult] = field(default_factory=list)
-    """Once it is done: one for each repository in which its steps have left commits. Empty in lists."""
+    """One for each repository in which the steps have left commits. Empty in lists, and until the plan is done."""
     directory: str | None = None
     """The checkout in which it was created, if a command or an agent program did that."""
 

@@ -34,7 +34,7 @@ class PlanResult:
     text: str = ""
     """All of this in a few sentences, without the warnings."""
     is_green: bool = False
-    """It is tested, without a warning or a failure."""
+    """The result is tested, and has no warning or failure."""
     repository: str | None = None
     branch: str | None = None
     commit: str | None = None

@@ -174,7 +174,7 @@ async def answer(id: Id, answer: Text, service: Blocking, caller: Caller) -> Tod
 
 @operation("POST /v1/todos/{id}/approve")
 async def approve(id: Id, service: Blocking, caller: Caller, event_id: Id | None = None) -> Todo:
-    """Let runners start an untrusted todo; with `event_id`, only if its text is still that event's. For admins."""
+    """Let runners start an untrusted todo. With `event_id`, its text must still be from that event. For admins."""
     return await service.approve(caller, id, event_id)
 
 

@@ -73,13 +73,13 @@ async def start_todo(id: Id, runners: Service, caller: Annotated[Caller, Depends
 
 @router.get("/todos/{id}/gate")
 async def get_gate(id: Id, runners: Service, caller: Annotated[Caller, Depends(identify)]) -> str | None:
-    """Say what a todo's open question asks to approve, such as `plan 2`. Null if the question is an agent's."""
+    """Get the approval that a todo waits for, such as `plan 2`. Null if the open question is the agent's own."""
     return await runners.find_awaited_approval(caller, id)
 
 
 @router.post("/runners/verify")
 async def verify_work(request: Request, caller: Annotated[Caller, Depends(identify)]) -> WorkReport:
-    """For the agent of a run: check its present files, and wait up to 50 seconds for the report."""
+    """For the agent of a run: check its current files, and wait up to 50 seconds for the report."""
     return await request_report(services_of(request).find(Runners).data, caller)
 
 
@@ -87,7 +87,7 @@ async def verify_work(request: Request, caller: Annotated[Caller, Depends(identi
 async def photograph_work(
     request: Request, caller: Annotated[Caller, Depends(identify)], wanted: ScreenshotRequest
 ) -> WorkReport:
-    """For the agent of a run: take screenshots with its present files, and wait up to 50 seconds for them."""
+    """For the agent of a run: take screenshots with its current files, and wait up to 50 seconds for them."""
     return await request_report(services_of(request).find(Runners).data, caller, wanted.pages)
 
 

@@ -35,7 +35,7 @@ async def list_issues(
 
 @router.post("/issues/{name:path}/release")
 async def release_issue(name: Note, board: Service, caller: Caller) -> IssueView:
-    """Publish work that is held because of a secret, auto-merge, or a request that is not public."""
+    """Publish work that was held back because of a secret, auto-merge, or a request that is not public."""
     return await board.release(caller, name)
 
 
