@@ -98,9 +98,8 @@ def test_secrets_are_found_in_urls_files_and_split_output(tmp_path):
 @pytest.mark.matrix
 async def test_the_bubblewrap_recipe_hides_the_daemon_and_survives_its_restart(tmp_path):
     require("bwrap")
-    [recipe] = re.findall(
-        r"```toml\n(.*?)```", (Path(__file__).parents[3] / "docs/checking/sandbox.md").read_text(), re.DOTALL
-    )
+    guide = (Path(__file__).parents[3] / "docs/checking/sandbox.md").read_text()
+    [recipe] = re.findall(r"```toml\n(wrapper = .*?)```", guide, re.DOTALL)
     data, shop = tmp_path / "da ta", make_repository(tmp_path / "shop")
     hidden = f'! test -e "{data}/admin-token" && ! test -e "{data}/postroom.db" && ! test -e {shop}/.git/config'
     script = f"""

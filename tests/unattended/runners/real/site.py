@@ -60,7 +60,8 @@ class Site:
         """Return the guide's wrapper, with the programs and their settings."""
         require("bwrap")
         guide = (Path(__file__).parents[4] / "docs/checking/sandbox.md").read_text()
-        recipe = tomllib.loads(guide.partition("```toml")[2].partition("```")[0])["wrapper"]
+        section = guide.partition("## Your own wrapper")[2]
+        recipe = tomllib.loads(section.partition("```toml")[2].partition("```")[0])["wrapper"]
         home = str(self.home.shop.parent)
         return [*recipe, "--ro-bind", str(CACHE), str(CACHE), "--bind", home, home]
 
