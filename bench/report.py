@@ -20,7 +20,6 @@ import postgres
 ROOT = Path(__file__).parent.parent
 PAGE = ROOT / "docs/internals/performance.md"
 CHART = ROOT / "docs/images/performance.svg"
-README = ROOT / "README.md"
 RESULTS = ROOT / "bench/results"
 MACHINES = "### Machines"
 """The heading of the table on the performance page that describes each machine once."""
@@ -52,12 +51,6 @@ def publish_on_page(name: str, heading: str, results: str, *, method: str) -> No
     lead = f"**{heading}.** "
     paragraph = f"{lead}{' '.join(method.split())} {origin}"
     save(PAGE, _replace_line(page, lead, paragraph))
-
-
-def publish_headline(title: str, figure: str) -> None:
-    """Replace a row of the README's table of figures."""
-    lead = f"| {title} | "
-    save(README, _replace_line(README.read_text(), lead, f"{lead}{figure} |"))
 
 
 def save(file: Path, text: str) -> None:

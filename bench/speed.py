@@ -3,7 +3,6 @@
 import asyncio
 import logging
 from pathlib import Path
-from statistics import median
 from tempfile import TemporaryDirectory
 
 import uvloop
@@ -69,8 +68,6 @@ def publish_throughput(bed: Testbed, results: Results) -> None:
     method = THROUGHPUT_METHOD.format(jobs=bed.jobs, rounds=bed.rounds)
     report.publish_on_page("queue", "Throughput", "\n\n".join(comparison), method=method)
     report.save(report.CHART, results.draw(TITLES))
-    rate = median(results.rates["drain", "daemon-sqlite"])
-    report.publish_headline("No-op todos through a Python worker", f"{round(rate, -2):,.0f} todos/s")
     others = [
         results.describe_rates("operations/s", single_requests.WORKS),
         results.describe_rates("jobs/s, embedded", throughput.FULL_TABLE),

@@ -34,10 +34,6 @@ RUN = "New todo to running agent program"
 RUN_ON_POSTGRESQL = "The same on PostgreSQL"
 LABEL = "Label to pull request"
 LABEL_WITHOUT_GITEA = "The same without Gitea's time for the push and the pull request"
-HEADLINES = {
-    LABEL: "From noticing a label to the pull request, excluding agent and checks (local Gitea)",
-    RUN: "New todo to running agent program",
-}
 RUNNER = """
 [[runner]]
 name = "fixer"
@@ -214,8 +210,6 @@ def main() -> None:
     report.publish_on_page("starts", "Starts", describe_times(times), method=METHOD.format(rounds=options.rounds))
     comparison = f"{COMPARISON.format(rounds=options.rounds)}\n{describe_ratios(times)}"
     report.publish("release", "Starts", comparison, command="make bench NAME=starts")
-    for title, headline in HEADLINES.items():
-        report.publish_headline(headline, f"{median(times[title][CURRENT]):.2f} s")
 
 
 if __name__ == "__main__":
