@@ -59,7 +59,8 @@ def obtain(setup_name: str | None, *, yes: bool, must_ask: bool, is_answering: C
 def obtain_for_team(setup_name: str | None, *, yes: bool) -> None:
     """Raise Invalid unless the user agrees. Otherwise each pane would ask, or its agent would lack the tools."""
     if not (yes or (data_folder() / CONSENT_FILE).exists()):
-        question = QUESTION.format(reason="A team is started with `postroom run`.", program=setup_name or "PROGRAM")
+        reason = "Each pane of the team will call `postroom run`."
+        question = QUESTION.format(reason=reason, program=setup_name or "PROGRAM")
         if _ask(question, is_answering=lambda: False) is Answer.NO:
             hint = shlex.join(["postroom", "team", "start", "--yes", *sys.argv[3:]])
             raise Invalid("a team needs your consent to start the daemon and connect its programs", hint=hint)
