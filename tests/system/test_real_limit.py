@@ -63,6 +63,8 @@ async def test_three_programs_keep_their_todos_through_a_limit_and_a_restart(tmp
         desk.home.run(f"postroom todo create inbox Build --for {name}")
 
     await wait_for(desk, "/v1/agents", lambda agents: str(agents).count("is stopped by a usage limit") == 3)
+    # opencode shows the error a moment before its countdown.
+    await wait_for(desk, "/v1/agents", lambda agents: str(agents).count("is stopped by a usage limit until") == 2)
     status = desk.home.run("postroom status || true")
     print(status)
     assert status.count("it will go on without you") == 3
