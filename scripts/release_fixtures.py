@@ -153,6 +153,7 @@ async def store_checked_work(admin: Client, data: Path) -> tuple[str, str]:
     file = Path.home() / "cards.json"
     file.write_text(json.dumps({"title": "Cards", "queue": "cards", "steps": [{"title": TEXT, "assignee": "carol"}]}))
     await asyncio.to_thread(run_postroom, data, "plan", "import", file, folder=clone)  # the plan stores its origin
+    plan = (await admin.request("GET", "/v1/plans"))["plans"][0]
     todo = (await admin.list_todos()).todos[0]
     postroom = shlex.join([sys.executable, "-m", "postroom"])
     commit = "git -c user.name=test -c user.email=test@example.com commit -qm cards"
@@ -161,7 +162,7 @@ async def store_checked_work(admin: Client, data: Path) -> tuple[str, str]:
     options = ["--name", "carol", "--queue", "cards", "--check", "test -f cards.txt"]
     await asyncio.to_thread(run_postroom, data, "run", *options, "--", "sh", "-c", " && ".join(steps), folder=clone)
     shutil.rmtree(clone)  # the daemon would read the agent's branch there, and the tests lack the folder
-    return todo["plan_id"], todo.id
+    return plan["id"], todo.id
 
 
 async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
@@ -188,6 +189,9 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
             *(f"/v1/messages/{id}" for id in messages.values()),
             f"/v1/events/{event['event_id']}/body",
         ]
+        responses = {path: await admin.request("GET", path) for path in paths}
+        [result] = responses[f"/v1/plans/{checked_plan}"]["results"]
+        del result["text"]  # it is not stored, and its wording may change
         return {
             "written_at_ms": int(1000 * time.time()),
             "token": token["token"],
@@ -201,7 +205,7 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
             ],
             "todos": todos,
             "messages": messages,
-            "responses": {path: await admin.request("GET", path) for path in paths},
+            "responses": responses,
         }
 
 
