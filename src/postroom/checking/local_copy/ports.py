@@ -7,8 +7,8 @@ from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.checking.verify.results import digest
 from postroom.core.files import write_atomically
+from postroom.core.fingerprint import digest
 from postroom.git.files import locked
 
 BLOCK_SIZE = 10

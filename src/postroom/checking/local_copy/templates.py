@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Literal
 
 from postroom.checking.local_copy.ports import reserve_ports
-from postroom.checking.verify.results import digest
+from postroom.core.fingerprint import digest
 from postroom.core.redaction import find_in_command, find_in_setting
 from postroom.errors import Invalid
 

@@ -1,6 +1,5 @@
 """Remember what a check has said about a tree, for the trial and all runs on this machine."""
 
-import hashlib
 import json
 import os
 import time
@@ -11,6 +10,7 @@ from pathlib import Path
 
 from postroom.checking.verify.model import CheckResult, Verification
 from postroom.core.files import warn_on_error, write_atomically
+from postroom.core.fingerprint import digest as digest
 from postroom.git.files import take_turn
 
 FORMAT = 2
@@ -88,7 +88,3 @@ class Results:
             for file in self._folder.iterdir():
                 if file.stat().st_mtime < time.time() - KEEP_PASS_S:
                     file.unlink()
-
-
-def digest(*parts: object) -> str:
-    return hashlib.sha256(json.dumps(parts, default=vars, sort_keys=True).encode()).hexdigest()

@@ -7,7 +7,6 @@ import subprocess
 from collections.abc import Mapping
 from pathlib import Path
 
-from postroom.checking.local_copy.variables import find_environment
 from postroom.checking.verify.testing.scripts import expand
 from postroom.git.repository import Repository
 
@@ -41,6 +40,8 @@ def _is_installed(program: str, git: Repository, folder: Path, variables: Mappin
     )
     if shell.returncode == 0:
         return True
+    from postroom.checking.local_copy.variables import find_environment  # slow to load
+
     for clone in dict.fromkeys([git.folder, git.main_folder]):
         environment = find_environment(clone, os.listdir(clone))
         if environment and Path(environment, "bin", program).exists():

@@ -19,7 +19,6 @@ from postroom.core.listing import some_of
 from postroom.core.request import call, call_anonymously
 from postroom.errors import Conflict, NotFound
 from postroom.sandbox.needs import Needs
-from postroom.terminal.checker.connection import Connection
 from postroom.terminal.checker.forecast import find_problem
 from postroom.terminal.checker.launch import CheckOptions, require_repository, start_checker
 from postroom.terminal.checker.neighbours import warn_of_neighbours
@@ -68,7 +67,8 @@ class Workplace:
             if name:
                 _require_free_name(name)
                 self._enter_worktree(name)
-                self._prepare_worktree(name)
+                if self._templates.environment or self._templates.prepare:
+                    self._prepare_worktree(name)
             self._variables = dict(os.environ)
             yield
 
@@ -90,6 +90,8 @@ class Workplace:
             check += f" in {Path.cwd().relative_to(self._git.folder)}/"
         say(f"{agent}'s work is checked with {check}, which runs its code with your rights, unasked.")
         if problem := find_problem(options.command, self._git, Path.cwd(), self._variables):
+            from postroom.terminal.checker.connection import Connection  # slow to load
+
             warn(f"the check does not work: {problem}. Until it does, no work is checked.")
             with suppress(NotFound):  # a daemon of 0.8 lacks the route
                 Connection(launch).record_problem(problem)

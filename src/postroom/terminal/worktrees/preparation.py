@@ -8,8 +8,8 @@ from pathlib import Path
 from postroom.checking.local_copy.copy import read_secret_files
 from postroom.checking.local_copy.templates import NAME, Templates
 from postroom.checking.verify.environment.installed import list_ignored
-from postroom.checking.verify.results import digest
 from postroom.core.dotenv import is_settings_file, replace_values
+from postroom.core.fingerprint import digest
 from postroom.core.redaction import Redactor
 from postroom.errors import Unavailable
 from postroom.git.repository import Repository
