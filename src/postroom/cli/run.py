@@ -34,7 +34,7 @@ def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
 @click.option("--channel", "channels", multiple=True, help="Subscribe to this channel.")
 @click.option("--check", metavar="COMMAND", help="Complete a todo only if this test command shows no new failure.")
 @click.option("--check-turns", is_flag=True, help="With --check, also check the turns that change code without a todo.")
-@click.option("--check-timeout", type=Duration(), help="Time limit for one run of the check. Default: 30m.")
+@click.option("--check-timeout", type=Duration(), help="Time limit for one run of the check, such as 90m.")
 @click.option("--worktree", is_flag=True, help="Give the agent its own git worktree and branch, named after --name.")
 @click.option(
     "--env",

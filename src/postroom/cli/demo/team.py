@@ -111,7 +111,7 @@ def _complete_falsely(agent: ShellAgent, todo: Any) -> None:
 def _merge_one_side(lead: ShellAgent, todo: Any) -> None:
     """Settle the conflicts so that a worker's code and its test are both gone, and the other tests pass."""
     output = lead.run(todo["merge_command"], exit_code=1)
-    conflicts = re.findall("Merge conflict in (.+)", output)
+    conflicts = lead.run("git diff --name-only --diff-filter=U").splitlines()
     expect(conflicts, "a conflict", output)
     say(lead.name, f"merges, and gets conflicts in {' and '.join(conflicts)}")
     lead.run("git checkout --ours .")
