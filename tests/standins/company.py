@@ -3,6 +3,7 @@
 All of it went through the services, while the database's clock was set to the time at which it happened.
 """
 
+import asyncio
 import json
 import random
 import uuid
@@ -33,6 +34,7 @@ from sources.receiver import build_receiver
 from standins.planned import add_planned_work
 from standins.terminal import STANDIN, Terminal
 
+CLOSE_TIMEOUT_S = 20
 SETTINGS = """
 [[source]]
 name = "github"
@@ -255,7 +257,16 @@ async def open_pages(browser: Browser, data: Path) -> AsyncIterator[tuple[Browse
             context.set_default_timeout(30_000)
             await (await context.new_page()).goto(link)
             yield context, admin
-            await context.close()
+            await close_tabs(context)
+
+
+async def close_tabs(tabs: Page | BrowserContext) -> None:
+    """Close a page or all pages of a context, or else leave them to end with the browser.
+
+    Chromium sometimes never answers if a page is in the middle of a navigation, and Playwright has no timeout here.
+    """
+    with suppress(TimeoutError):
+        await asyncio.wait_for(tabs.close(), CLOSE_TIMEOUT_S)
 
 
 async def open_page(page: Page, name: str) -> None:

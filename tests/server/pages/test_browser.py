@@ -14,7 +14,7 @@ from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.sources.signatures import hex_sha256
 from server.pages.looks import CHROMIUM, TOO_WIDE, check_looks, needs_browser
-from standins.company import PAGES, SETTINGS, open_page, open_pages, run_company
+from standins.company import PAGES, SETTINGS, close_tabs, open_page, open_pages, run_company
 from standins.night_shift import configure, run_night_shift, start_run
 from standins.scripted_claude import MARKUP
 
@@ -45,7 +45,7 @@ async def page(company: tuple[BrowserContext, Client]) -> AsyncIterator[Page]:
     page = await company[0].new_page()
     faults = watch(page)
     yield page
-    await page.close()
+    await close_tabs(page)
     assert faults == []
 
 
@@ -157,16 +157,17 @@ async def test_news_appear_and_disturb_nobody(page: Page, company: tuple[Browser
 
 async def test_pages_work_without_javascript(chromium: Browser, company: tuple[BrowserContext, Client]) -> None:
     url, signed_in = company[0].pages[0].url, await company[0].storage_state()
-    async with await chromium.new_context(java_script_enabled=False, base_url=url, storage_state=signed_in) as context:
-        page = await context.new_page()
-        page.set_default_timeout(30_000)
-        for name in PAGES:
-            await open_page(page, name)
-            await expect(page.locator("h1")).to_be_visible()
-        await page.goto("/messages?agent=carol")
-        await page.get_by_label("Message", exact=True).fill("Yes, do\nthat.")
-        await page.get_by_role("button", name="Send", exact=True).click()
-        await expect(page.locator(".mail").get_by_text("Yes, do\nthat.")).to_be_visible()
+    context = await chromium.new_context(java_script_enabled=False, base_url=url, storage_state=signed_in)
+    page = await context.new_page()
+    page.set_default_timeout(30_000)
+    for name in PAGES:
+        await open_page(page, name)
+        await expect(page.locator("h1")).to_be_visible()
+    await page.goto("/messages?agent=carol")
+    await page.get_by_label("Message", exact=True).fill("Yes, do\nthat.")
+    await page.get_by_role("button", name="Send", exact=True).click()
+    await expect(page.locator(".mail").get_by_text("Yes, do\nthat.")).to_be_visible()
+    await close_tabs(context)
 
 
 async def test_what_others_write_stays_text(page: Page, company: tuple[BrowserContext, Client]) -> None:
@@ -200,6 +201,7 @@ async def test_a_live_update_does_not_extend_an_approval_to_unread_text(chromium
         async with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
             await page.get_by_role("button", name="Approve").click()
         assert (await answer.value).status == 409
+        await expect(page.locator("main")).to_contain_text("has changed since you read it")
         assert not (await admin.request("GET", f"/v1/todos/{id}"))["trusted"]
 
 
