@@ -155,6 +155,7 @@ def test_a_file_that_no_test_loads_gets_a_warning(clone, local):
     assert "Not run: src/tax.py:1-2 (function rate)" in local("--check", UNITTEST).stdout
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("preparation", ["true", "ln -s ../../.venv", "ln -s ../../.venv; git add -f .venv"])
 def test_a_worktree_gets_the_environment_of_its_clone(clone, local, preparation):
     sh(clone, f"git stash; git worktree add -b fix data/fix; cd data/fix; git stash pop; {preparation}")
@@ -179,6 +180,7 @@ def test_a_stale_build_gets_no_verdict_until_the_command_builds(web, local):
     assert "is seven fails without the fix" in local("--check", "cp rate.js dist && node --test", folder=web).stdout
 
 
+@pytest.mark.matrix
 def test_a_proof_in_one_package_does_not_excuse_the_installed_copy_of_another(clone, local):
     sh(clone, f"mkdir rates; echo 'RATE = 7' > rates/tax.py; cp rates/tax.py .venv/{PACKAGES}")
     (clone / "test_tax.py").write_text("import tax\n")
@@ -188,6 +190,7 @@ def test_a_proof_in_one_package_does_not_excuse_the_installed_copy_of_another(cl
     assert PROOF in local("--check", f"cp -p rates/*.py .venv/{PACKAGES}; {UNITTEST}").stdout
 
 
+@pytest.mark.matrix
 def test_a_module_with_the_name_of_an_installed_one_is_no_copy(clone, local):
     sh(clone, f"mkdir src/own; cd src/own; touch __init__.py; echo 'A = 7' | tee tax.py ../../.venv/{PACKAGES}/tax.py")
     (clone / "test_tax.py").write_text("import tax, own.tax\n")
@@ -201,6 +204,7 @@ def test_a_failure_in_an_old_copy_gets_a_remedy(clone, local):
     assert "an installed copy of src/cart.py; to rule that out" in local("--check", UNITTEST).stdout
 
 
+@pytest.mark.matrix
 def test_a_changed_extension_gets_no_verdict_until_the_command_compiles_it(clone, local):
     require("gcc")
     build = "cc -shared -o dist/tax.so src/tax.c"
@@ -212,6 +216,7 @@ def test_a_changed_extension_gets_no_verdict_until_the_command_compiles_it(clone
     assert local("--check", f"{build} && {UNITTEST}").returncode == 0
 
 
+@pytest.mark.matrix
 def test_a_test_of_the_source_does_not_excuse_another_of_its_old_build(web, local):
     test = "require('node:test')('is seven', () => require('assert').equal(require('{}')(), 7))\n"
     build = "node_modules/.bin/esbuild rate.js --sourcemap --outdir=dist"
@@ -222,6 +227,7 @@ def test_a_test_of_the_source_does_not_excuse_another_of_its_old_build(web, loca
     assert local("--check", f"cmp rate.js dist/built-from || {build}; node --test", folder=web).returncode == 0
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize(("loaded", "exit_code"), [("./rate.js", 0), ("./dist/rate.js", 3)])
 @pytest.mark.parametrize("runner", ["jest", "vitest run --globals --coverage"])
 def test_a_build_counts_only_if_the_tests_load_it(web, local, runner, loaded, exit_code):
@@ -238,6 +244,7 @@ def test_a_neighbour_is_found_and_a_tracked_link_does_not_lead_back(clone, local
     assert digest_of(clone) == before
 
 
+@pytest.mark.matrix
 def test_make_repeats_only_what_depends_on_a_file_that_differs_from_the_clone(clone, local):
     rules = "data: Makefile; false\ndist/cart.py: src/cart.py; cp $< $@\n"
     (clone / "Makefile").write_text(f"test: data dist/cart.py; PYTHONPATH=dist {UNITTEST}\n{rules}")
@@ -274,6 +281,7 @@ def test_a_sparse_checkout_needs_no_content_of_its_other_files(clone, local):
     assert PROOF in result.stdout, result.stderr
 
 
+@pytest.mark.matrix
 def test_an_old_build_that_cannot_be_ruled_out_fails_a_strict_check(web, local):
     test = "require('node:test')('is seven', () => require('assert').equal(require('./rate.js')(), 7))\n"
     (web / "rate.test.js").write_text(f"require('./dist/rate.js')\n{test}")
@@ -288,6 +296,7 @@ def test_a_command_that_names_the_clone_runs_in_the_copy(clone, local):
     assert not (clone / "trace").exists()
 
 
+@pytest.mark.matrix
 @pytest.mark.parametrize("tool", ["uv", "pipenv"])
 def test_an_environment_is_found_where_its_tool_has_put_it(tmp_path, clone, local, tool):
     (clone / ".venv").rename(tmp_path / "environment")

@@ -56,6 +56,7 @@ def count_runs(report):
     return [run["tree"] for run in report["runs"]].count(Tree.MIGRATION)
 
 
+@pytest.mark.matrix
 def test_a_migration_that_nothing_runs_is_named_without_verbose(check_change):
     result = check_change(BASE, FUNCTION | {"migrations/0002.py": "import sys\nsys.exit(1)\n"}, "--check", UNITTEST)
     assert "⚠️ No test ran the new migration migrations/0002.py" in result.stdout

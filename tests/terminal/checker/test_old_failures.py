@@ -23,6 +23,7 @@ def commit_old_tests(team, runs, *, status):
     sh(team.clone, "git add .; git commit -qm Old")
 
 
+@pytest.mark.matrix
 def test_a_plan_of_four_steps_costs_five_whole_suites(team, runs):
     commit_old_tests(team, runs, status=500)
     lead = team.start("lead")

@@ -1,5 +1,7 @@
 """Two commands lead from a task to a pull request, although everything is killed in between."""
 
+import pytest
+
 from processes import wait_until
 from terminal.team.office import STANDINS
 from unattended.runners.repositories import sh
@@ -12,6 +14,7 @@ exec python STANDINS/teammate.py "$1"
 """
 
 
+@pytest.mark.matrix
 def test_a_team_is_started_restored_published_and_cleaned_up(office, github):
     office.shop = office.home / "shop"
     github.commit("main", SHOP)

@@ -17,6 +17,7 @@ def studio(tmp_path):
     return Studio(tmp_path)
 
 
+@pytest.mark.matrix
 def test_pages_get_a_picture_or_a_reason_and_the_browser_calls_nobody(studio):
     paths = ["/about", "/hero", "/moved", "/endless", "/broken", "/port", "/script", "/file", "/dead-end", "/crash"]
     session = studio.photograph(*paths, command=SERVE.replace("127.0.0.1", "::1"))
