@@ -325,7 +325,7 @@ def check_settings(*, resolve_secrets: bool) -> Iterator[Finding]:
         if file.exists():
             yield Finding("settings", True, f"{file} is valid")
         hosts = [each for each in sources.values() if each.is_forge and each.publish]
-        if deaf := ", ".join(each.name for each in hosts if not each.respond_to):
+        if deaf := ", ".join(each.name for each in hosts if not each.responds):
             yield Finding(
                 "settings",
                 True,

@@ -88,8 +88,9 @@ class ApiSettings(BaseModel):
     """Whether an issue waits while somebody else's open pull request would close it."""
     wait_for_blockers: bool = False
     """Whether an issue waits while its tracker marks it as blocked by another open issue."""
-    respond_to: Literal["comments", "mentions"] | None = None
-    """Which trusted comments on an issue or pull request reach the agent: all, or those that mention Postroom."""
+    respond_to: Literal["comments", "mentions", "none"] = "none"
+    """Which trusted comments on an issue or pull request reach the agent: all, those that mention Postroom, or only
+    answers and feedback on the pull request."""
     push_to_pull_requests: bool = False
     """Whether the label or a mention on a person's pull request lets Postroom push to it. Needs `publish`."""
     review_pull_requests: bool = False
@@ -107,15 +108,16 @@ class ApiSettings(BaseModel):
                 *(TRACKER_KINDS if name != "fork" else ()),
                 *(DEFAULT_URLS if name == "replies" else ()),
             }
-            if getattr(self, name) and provider not in supported:
+            is_on = self.responds if name == "respond_to" else getattr(self, name)
+            if is_on and provider not in supported:
                 raise ValueError(f"{name} works only with {', '.join(sorted(supported))}")
-            if getattr(self, name) and not self.token:
+            if is_on and not self.token:
                 raise ValueError(f'{name} needs a token, such as token = "env:NAME"')
         if self.repair_authors and not (self.publish and provider in FORGE_KINDS):
             raise ValueError("repair_authors needs a forge, and publish = true")
         if self.projects and provider not in TRACKER_KINDS:
             raise ValueError(f"projects works only with {', '.join(TRACKER_KINDS)}")
-        if provider in TRACKER_KINDS and (self.poll or self.respond_to) and not (self.poll and self.projects):
+        if provider in TRACKER_KINDS and (self.poll or self.responds) and not (self.poll and self.projects):
             raise ValueError(f'to follow the issues of {provider}, set poll = true and projects, such as ["ENG"]')
         if self.poll and not self.polled:
             raise ValueError('poll needs repositories, such as repositories = ["acme/shop"]')
@@ -131,7 +133,12 @@ class ApiSettings(BaseModel):
     @property
     def is_followed(self) -> bool:
         """Whether the state of issues and pull requests is read from the API, if the provider has any."""
-        return bool(self.poll or self.publish or self.replies or self.respond_to)
+        return bool(self.poll or self.publish or self.replies or self.responds)
+
+    @property
+    def responds(self) -> bool:
+        """Whether comments reach the agent, besides answers and feedback on the pull request."""
+        return self.respond_to != "none"
 
     @property
     def takes_pulls(self) -> bool:

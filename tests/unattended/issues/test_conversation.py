@@ -139,14 +139,14 @@ async def test_a_comment_after_the_pull_request_was_closed_can_lead_to_another(t
 @on_sqlite
 async def test_turning_it_on_replays_no_old_comment(talk, hosted):
     await talk.begin()
-    del talk.settings["respond_to"]
+    talk.settings["respond_to"] = "none"
     await talk.change()
     await talk.rest()
     hosted.comment(talk.issue, "Old")
     await talk.rest()
     await talk.change(respond_to="comments")
     assert len(await talk.rest()) == 1
-    assert (await talk.requests())[-1].reason == "the source has no respond_to"
+    assert (await talk.requests())[-1].reason == 'the source has respond_to = "none"'
 
 
 @on_sqlite

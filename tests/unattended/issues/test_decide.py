@@ -102,7 +102,7 @@ JOINED = {
         disposition="joined", todo_id="td_issue", is_pending=True,
     )
 }  # fmt: skip
-UNSET, MENTIONS = {"respond_to": None}, {"respond_to": "mentions"}
+UNSET, MENTIONS = {"respond_to": "none"}, {"respond_to": "mentions"}
 TWO_TODAY = [work("feedback", counts_today=True), work(counts_today=True)]
 
 ASSIGNED, UNASSIGNMENT = work(was_assigned=True), activity("unassigned", 40, target="bot")
@@ -216,7 +216,7 @@ REMARKS = {
         said("", on_pull=True, verdict="commented", line_comments=LINES),
         FollowUp(),
     ),
-    "unset: the issue": (record(RUNNING, settings=UNSET), said(), "no respond_to"),
+    "unset: the issue": (record(RUNNING, settings=UNSET), said(), "respond_to"),
     "unset: an approval": (record(DONE, pull={}, settings=UNSET), said(on_pull=True, verdict="approved"), "respond_to"),
     "unset: the pull request": (record(RUNNING, pull={}, settings=UNSET), said(on_pull=True), FollowUp()),
 }

@@ -92,7 +92,7 @@ async def test_a_cancelled_runs_cost_is_the_same_everywhere(talk, hosted, post, 
     launcher.reported = {"cost_usd": 0.25, "unreported_usd": 0.5}
     await talk.begin(talk.gated())
     if not has_replies:
-        del talk.settings["respond_to"]
+        talk.settings["respond_to"] = "none"
         await talk.change(replies=False)
     file = post.settings.config
     file.write_text(f"daily_budget_usd = 14\nissue_budget_usd = 10\n{file.read_text()}")

@@ -77,7 +77,7 @@ class Outlets:
             self._settings = settings
             self._local = {
                 name: Outlet(
-                    name, source.provider, source.publish, source.replies, bool(source.respond_to), source.team_settings
+                    name, source.provider, source.publish, source.replies, source.responds, source.team_settings
                 )
                 for name, source in settings.items()
             }

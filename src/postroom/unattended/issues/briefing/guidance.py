@@ -59,7 +59,7 @@ def for_subject(record: Record, work: Work, *, base: str) -> str:
 
 
 def _about_new_comments(record: Record) -> list[str]:
-    if record.source.respond_to and (record.origin.item or record.pull):
+    if record.source.responds and (record.origin.item or record.pull):
         return [_NEW_COMMENTS]
     return []
 

@@ -137,7 +137,7 @@ def is_muted(record: Record, account: str) -> bool:
     """
     source = record.source
     view = record.forge
-    owns_token = not view.is_complete or (source.respond_to and has_name([view.account], account))
+    owns_token = not view.is_complete or (source.responds and has_name([view.account], account))
     return source.ignores(account) or (source.issues.is_agent(account) and not owns_token)
 
 
@@ -178,7 +178,7 @@ def remark(record: Record, remark: Remark) -> Decline | Answer | Join | Mail | F
         return declined
     if remark.is_bot:
         return _follow_up(record, takes_round=True)
-    delivery = _deliver_to_live_work(record, remark) if source.respond_to else None
+    delivery = _deliver_to_live_work(record, remark) if source.responds else None
     if delivery:
         return delivery
     earlier = record.requests.get(remark.key)
@@ -199,10 +199,10 @@ def _not_for_us(record: Record, remark: Remark) -> Decline | None:
         return Decline(Skip.ONLY_COMMANDS, "it has only commands for other bots")
     if record.theirs and not remark.on_pull:
         return theirs.screen_request(record, remark)
-    if not source.respond_to:
+    if not source.responds:
         is_praise = activity.verdict == Verdict.APPROVED and not activity.line_comments
         if is_praise or not remark.on_pull:
-            return Decline(Skip.RESPOND_TO_UNSET, "the source has no respond_to")
+            return Decline(Skip.RESPOND_TO_UNSET, 'the source has respond_to = "none"')
         return None
     if remark.is_bot and not remark.on_pull:
         return Decline(Skip.BOT_OUTSIDE_OUR_PULL, "comments by bots count only on the pull request")

@@ -61,7 +61,7 @@ def is_repeat(record: Record, event: Facts, new: NewTodo) -> bool:
     if new.kind == MENTION and issue.did(Action.COMMENT):  # the conversation takes it
         earlier = [work for work in record.work if not (source.reviews_pulls and work.todo.kind == REVIEW)]
         is_ours = has_name(issue.labels, source.trust.label) and any(work.todo.trusted for work in earlier)
-        return bool(source.respond_to and is_ours)
+        return source.responds and is_ours
     if new.kind != ISSUE:
         return False
     if issue_withdrawal(record):

@@ -126,7 +126,7 @@ class Lifecycle:
             self.notes.append(f"answers {todo.id}")
             await self._set_disposition("answered", todo_id=todo.id, subject=todo.subject)
             origin = parse_origin(source, facts.subject)
-            if source.respond_to and origin:
+            if source.responds and origin:
                 await self.replies.react(self.tx, origin, Action.COMMENT, facts.item)
             return True
         if decide.screen(record, remark):

@@ -69,7 +69,7 @@ async def post(work: DoneWork, record: Record, pull: PullRequest) -> Publication
 async def _offer_fixes(work: DoneWork, record: Record, pull: PullRequest) -> str:
     """Name the comment that hands the remarks to the agent, if the source would act on it."""
     source = record.source
-    is_possible = source.respond_to if pull == record.forge.pull else source.push_to_pull_requests
+    is_possible = source.responds if pull == record.forge.pull else source.push_to_pull_requests
     if not is_possible:
         return ""
     comment = f"@{handle(await work.forge.account())} fix these"

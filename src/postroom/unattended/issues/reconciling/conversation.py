@@ -106,7 +106,7 @@ class RemarkHandler:
 
     async def _store(self, tx: TodoTransaction, record: Record, remark: Remark, request: WorkRequest) -> None:
         await IssueStore(tx, record.source.name).set_disposition(request)
-        if record.source.respond_to and request.disposition != "declined" and remark.key not in record.requests:
+        if record.source.responds and request.disposition != "declined" and remark.key not in record.requests:
             await self.replies.react(tx, _place_of(record, remark), remark.activity.action, remark.activity.key)
 
 
