@@ -35,7 +35,12 @@ PERIOD_S = POLLS * METERED_INTERVAL_S
 TRACKERS = {"Linear": LinearServer, "Jira": JiraStandIn}
 SERVICES = ["GitLab", *TRACKERS]
 LONG_AGO_S = 3600
-CLOCK_READERS = ["issues.service", "issues.notices.wait_notices", "sources.polling.poller", "sources.polling.service"]
+CLOCK_READERS = [
+    "unattended.issues.service",
+    "unattended.issues.notices.wait_notices",
+    "sources.polling.poller",
+    "sources.polling.service",
+]
 
 
 class Clock:

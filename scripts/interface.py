@@ -1,11 +1,10 @@
-"""List the public interface of the installed Postroom, and compare two such listings.
+"""List the interface of the installed Postroom, select its documented part, and compare two such listings.
 
 Each entry is a path such as `command postroom todo create > --priority`. Inputs that a caller must supply end with
-` (required)`. A released version runs this module too, so it may import only what that version has.
+` (required)`.
 """
 
 import ast
-import importlib
 import inspect
 import re
 from collections.abc import Iterable, Iterator
@@ -15,34 +14,45 @@ from typing import Any
 
 import click
 from fastapi import FastAPI
-from postroom.agents.delivery.programs import Program  # the old path also works in releases
 
 import postroom
+import postroom.coordination
 from postroom.cli import command, main
 from postroom.client import Client
-from postroom.core import settings
+from postroom.core import settings, settings_loader
+from postroom.mail.delivery.programs import Program
 from postroom.sources.providers import OTHER_NAMES, PROVIDERS
 from postroom.sources.settings import Source
 
 REQUIRED = " (required)"
-MODULES = ["client", "coordination", "daemon", "errors", "worker"]
 VARIABLE = re.compile(r"(?:\$\{)?((?:POSTROOM|OPENCODE|CLAUDE|CODEX|COPILOT|QWEN|GITA|XDG)_[A-Z_]+)(?::-.*)?")
 """A variable's name, alone or as `${NAME:-DEFAULT}`."""
 Schema = dict[str, Any]
+ROOT = Path(__file__).parent.parent
+NOT_THE_MANUAL = {"internals", "upgrading.md", "old-releases.md"}
 
 
-async def list_interface(app: FastAPI, client: Client, *, reexports: bool = False) -> list[str]:
-    """Return all entries. With `reexports`, a name that a public module only imports counts as offered there."""
-    entries = {
-        *_routes(app),
-        *await _mcp_tools(client),
-        *_commands(),
-        *_settings(),
-        *_environment(),
-        *(entry for name in MODULES for entry in _module(f"postroom.{name}", reexports)),
-        *(entry for name in getattr(postroom, "__all__", ()) for entry in _export(name)),
-    }
+async def list_interface(app: FastAPI, client: Client) -> list[str]:
+    """Return all entries, documented or not."""
+    entries = {*_routes(app), *await _mcp_tools(client), *_commands(), *_settings(), *_environment()}
+    for name in postroom.__all__:
+        entries.update(_python_object(f"python postroom.{name}", getattr(postroom, name)))
+    for name in ("CoordinationEngineAdapter", "WakeRequest"):
+        entries.update(_python_object(f"python postroom.coordination.{name}", getattr(postroom.coordination, name)))
     return sorted(entries)
+
+
+def select_documented(entries: Iterable[str], root: Path = ROOT) -> list[str]:
+    """Return the entries whose names are in the manual. The manual includes the schemas of routes and tools."""
+    pages = [page for page in (root / "docs").rglob("*.md") if NOT_THE_MANUAL.isdisjoint(page.parts)]
+    words = set(re.findall(r"[\w-]+", "\n".join(page.read_text() for page in [root / "README.md", *pages])))
+    selected = []
+    for entry in entries:
+        path = re.sub(r" \(required\)| is a?sync$| is a (?=\w+$)| at position \d+| > argument \d+|__\w+__", " ", entry)
+        kind, *names = re.findall(r"[\w-]+", path)
+        if kind in ("route", "tool") or words.issuperset(names):
+            selected.append(entry)
+    return selected
 
 
 def breaking_changes(released: Iterable[str], current: Iterable[str]) -> list[str]:
@@ -75,13 +85,12 @@ def _routes(app: FastAPI) -> Iterator[str]:
     def name(method: str, path: str) -> str:
         return f"route {method.upper()} {re.sub('{.*?}', '{}', path)}"
 
-    for route in app.routes:  # includes the pages, which the OpenAPI document leaves out
-        yield from (name(method, route.path) for method in getattr(route, "methods", ["GET"]))
     document = app.openapi()
     definitions = document["components"]["schemas"]
     for path, operations in document["paths"].items():
         for method, operation in operations.items():
             route = name(method, path)
+            yield route
             for parameter in operation.get("parameters", []):
                 if parameter["in"] != "path":
                     entry = f"{route} > {parameter['in']} {parameter['name']}"
@@ -151,7 +160,7 @@ def setting_variables() -> dict[str, str]:
     scalars = [
         name for name, field in fields.items() if field.get("type") in ("string", "integer", "number", "boolean")
     ]
-    return {name: settings.PREFIX + name.upper() for name in scalars}
+    return {name: settings_loader.PREFIX + name.upper() for name in scalars}
 
 
 def _environment() -> Iterator[str]:
@@ -164,30 +173,6 @@ def _environment() -> Iterator[str]:
         for node in ast.walk(ast.parse(source)):
             if isinstance(node, ast.Constant) and (match := VARIABLE.fullmatch(str(node.value))):
                 yield f"variable {match[1]}"
-
-
-def list_modules() -> list[str]:
-    """Return the import path of each source file."""
-    root = Path(postroom.__file__).parent
-    paths = (".".join(file.relative_to(root.parent).with_suffix("").parts) for file in root.rglob("*.py"))
-    return sorted(path.removesuffix(".__init__") for path in paths if not path.endswith("__main__"))
-
-
-def _module(name: str, reexports: bool) -> Iterator[str]:
-    module = importlib.import_module(name)
-    nodes = ast.walk(ast.parse(inspect.getsource(module)))
-    imported = {node.asname or node.name for node in nodes if isinstance(node, ast.alias)}
-    for key, value in vars(module).items():
-        is_offered = reexports or key not in imported or key in getattr(module, "__all__", ())
-        if is_offered and not key.startswith("_") and callable(value):
-            yield from _python_object(f"python {name}.{key}", value)
-
-
-def _export(name: str) -> Iterator[str]:
-    """A name that one of `MODULES` offers too is described there."""
-    value = getattr(postroom, name)
-    is_described = (module := value.__module__.removeprefix("postroom.")) in MODULES or module.startswith("worker.")
-    yield from [f"python postroom.{name}"] if is_described else _python_object(f"python postroom.{name}", value)
 
 
 def _python_object(path: str, value: Any) -> Iterator[str]:
@@ -205,7 +190,7 @@ def _python_object(path: str, value: Any) -> Iterator[str]:
         for position, parameter in enumerate(inspect.signature(value).parameters.values()):
             if parameter.kind in (parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):
                 yield f"{path} > {parameter.kind.description}"
-            elif parameter.name not in ("self", "_cls"):
+            elif parameter.name not in ("self", "cls", "_cls"):
                 yield _entry(f"{path} > {parameter.name}", parameter.default is parameter.empty)
                 if parameter.kind != parameter.KEYWORD_ONLY:
                     yield f"{path} > {parameter.name} at position {position}"

@@ -7,7 +7,6 @@ import reference_commands
 import reference_http
 import reference_python
 import reference_settings
-import reference_upgrading
 
 DOCS = Path(__file__).parent.parent / "docs"
 MARK = "<!-- `make reference` writes what follows. -->\n\n"
@@ -17,7 +16,6 @@ PAGES = {
     "reference/http.md": reference_http.render,
     "reference/python.md": reference_python.render,
     "reference/settings.md": reference_settings.render,
-    "reference/old-releases.md": reference_upgrading.render,
 }
 
 

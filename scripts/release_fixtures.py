@@ -23,7 +23,7 @@ from typing import Any
 import httpx2
 
 import postgres
-from interface import list_interface, list_modules
+from interface import list_interface, select_documented
 from postroom.client import Client
 from postroom.core.settings import Settings
 from postroom.server.app import create_app
@@ -212,7 +212,7 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
 async def write_interface(data: Path, file: Path) -> None:
     async with client(data, "admin") as admin:
         entries = await list_interface(create_app(Settings(data=data, config=data / "postroom.toml")), admin)
-    file.write_text("\n".join(entries) + "\n")
+    file.write_text("\n".join(select_documented(entries)) + "\n")
 
 
 def run_postroom(data: Path, *arguments: str | Path, folder: Path | None = None, **environment: str) -> None:
@@ -232,8 +232,7 @@ def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
     run_postroom(data, "restore", "--replace", backup, **environment)  # the database remembers that
     with serve(data, **environment) as daemon:
         if engine == "sqlite":
-            asyncio.run(write_interface(data, output / "interface.txt"))
-            (output / "modules.txt").write_text("".join(f"{name}\n" for name in list_modules()))
+            asyncio.run(write_interface(data, output.parent / "interface.txt"))
         expected = asyncio.run(store_samples(data, issues))
         daemon.terminate()
         daemon.wait(60)

@@ -17,7 +17,7 @@ from unittest.mock import patch
 
 from postroom.cli import main
 from postroom.cli.message import pigeon
-from postroom.core import caller, settings_loader
+from postroom.core import caller
 
 PROGRAMS = {"postroom": main.postroom, "pigeon-send": pigeon, "opencode-send": pigeon}
 
@@ -109,13 +109,11 @@ def _restoring_globals():
     """Undo what a command sets for the rest of its process."""
     numbers = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)
     handlers = {number: signal.getsignal(number) for number in numbers}
-    extension = settings_loader.extension
     caller.headers.cache_clear()
     try:
         yield
     finally:
         caller.headers.cache_clear()
-        settings_loader.extension = extension
         for number, handler in handlers.items():
             if signal.getsignal(number) != handler:
                 signal.signal(number, handler)

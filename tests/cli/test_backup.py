@@ -173,6 +173,6 @@ def test_a_move_copies_everything_and_switches_the_settings(backup, tmp_path):
 
 
 def test_an_interrupted_backup_is_deleted(backup, tmp_path):
-    with patch("postroom.compat.data.backup.copy", side_effect=KeyboardInterrupt):
+    with patch("postroom.core.db.release_0_1.backup.copy", side_effect=KeyboardInterrupt):
         assert run(backup.parent, "backup", tmp_path / "backup").returncode == 130
     assert not (tmp_path / "backup").exists()

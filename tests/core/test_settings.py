@@ -46,7 +46,10 @@ def file(tmp_path):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_files_saved_on_windows_are_read_and_edited(file, encoding):
-    for edit in (lambda: set_database(file, "sqlite:///x"), lambda: edit_sources(file, lambda tables: None)):
+    for edit in (
+        lambda: set_database(file, "sqlite:///x"),
+        lambda: edit_sources(file, file.parent, lambda tables: None),
+    ):
         file.write_text(f"port = 1\n{SOURCE}", encoding=encoding, newline="\r\n")
         assert load({"config": file}, {}).port == 1
         edit()

@@ -7,7 +7,6 @@ import pytest
 
 import postroom.server.app
 from postroom.client import Client
-from postroom.compat.settings.file import enable
 from postroom.core.address import Daemon
 from postroom.core.settings_loader import load
 from postroom.errors import Forbidden, NotFound, Unauthenticated
@@ -35,7 +34,6 @@ def settings(expected, database_url, tmp_path, monkeypatch):
         return database
 
     monkeypatch.setattr(postroom.server.app, "connect", connect_in_the_past)
-    enable()
     return load({}, {"POSTROOM_DATA": str(tmp_path), "POSTROOM_DATABASE": database_url})
 
 
@@ -80,10 +78,6 @@ async def check_todos(admin, expected):
         **{label: ["w1", "failed"] for label in ("retrying", "refused", "exhausted")},
         **{label: ["w1", "expired"] for label in ("lapsed", "interrupted")},
     }
-    repeat = await admin.http.post(
-        f"/v0.1/v1/todos/{todos['pending']['id']}/cancel", headers={"idempotency-key": "used"}
-    )
-    assert repeat.status_code == 409
     assert {label for label in todos if not todos[label]["trusted"]} == {"inbox", "stars"}
     queues = {queue["name"]: queue for queue in await admin.request("GET", "/v1/queues")}
     assert queues.keys() == {"builds", "deploys", "inbox", "stars", "team/web"}
@@ -127,8 +121,8 @@ async def check_events(admin, expected):
     assert pick(again, "event_id duplicate") == [expected["events"]["issue"]["id"], True]
     star = expected["webhooks"]["star"]
     star["headers"]["x-github-delivery"] = "another"
-    [link] = (await admin.http.post("/hooks/github", **star)).json()["todos"]
-    assert pick(await admin.get(link["todo_id"]), "queue title") == ["stars", "Star for acme/shop"]  # a stored rule
+    [id] = (await admin.http.post("/hooks/github", **star)).json()["todos"]
+    assert pick(await admin.get(id), "queue title") == ["stars", "Star for acme/shop"]  # a stored rule
 
 
 async def check_rights(login, expected):

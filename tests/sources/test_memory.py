@@ -34,7 +34,7 @@ async def test_stored_bodies_are_loaded_one_at_a_time(post, anna, monkeypatch):
     body = b'{"title": "x", "log": "%b"}' % (b"x" * 1_100_000)
     id = (await anna.http.post("/hooks/ci?token=t0ken", content=body)).json()["event_id"]
     seen = watch(monkeypatch, post.app.state.webhooks.store, "request")
-    paths = [f"/v1/events/{id}/body", f"/v1/events/{id}/body", f"/v0.1/v1/events/{id}/raw"]
+    paths = [f"/v1/events/{id}/body"] * 3
     answers = await asyncio.gather(*map(anna.http.get, paths))
     assert [answer.content == body for answer in answers] == [True] * 3
     assert seen == [1] * 3

@@ -8,10 +8,9 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from postroom.agents.delivery.tmux import locate  # the old path also works in the releases that bench/ runs
-from postroom.agents.identity.model import Agent
-
 from patience import PATIENCE_S
+from postroom.mail.delivery.tmux import locate  # the old path also works in the releases that bench/ runs
+from postroom.mail.identity.model import Agent
 from processes import until
 
 STANDIN = Path(__file__).with_name("agent_tui.py")

@@ -16,15 +16,6 @@ from postroom.core.request import call
 PLACES = {"tmux": "in this pane", "opencode": "in its session", None: "when it reads its inbox"}
 
 
-def __getattr__(name: str) -> Any:
-    """Offer `run` under its name of release 0.7, without its imports slowing the commands here."""
-    if name != "run":
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from postroom.cli.run import run
-
-    return run
-
-
 def _describe_state(agent: dict[str, Any]) -> str:
     if agent.get("awaits"):
         return f"waits for {agent['awaits']}"

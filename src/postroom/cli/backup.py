@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from postroom.cli import output
-from postroom.cli.command import Command
+from postroom.cli.command import BadSettings, Command
 from postroom.cli.settings import hide_password, load_settings
 from postroom.core.address import ADMIN_TOKEN
 from postroom.core.files import read_text
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 SECRETS = "secrets"
-"""The folder with the files that a source's `secrets_file` names."""
+"""The folder with the files that `file:` references name."""
 REPLACE = click.option("--replace", is_flag=True, help="Overwrite existing data in the target.")
 
 
@@ -31,8 +31,8 @@ def backup(file: Path) -> None:
 
     The backup holds the database, the settings and their secrets. Only you can read it. Daemons may keep running.
     """
-    from postroom.compat.data.backup import copy
     from postroom.core.db.copy import open_side, write
+    from postroom.core.db.release_0_1.backup import copy
 
     if file.exists():
         other = file.parent / f"{date.today()}-{file.name}"
@@ -62,14 +62,14 @@ def restore(file: Path, replace: bool) -> None:
     Stop all daemons first. With --replace, a damaged SQLite database or settings file is moved to a damaged-* folder.
     """
     from postroom.cli.salvage import salvage_settings, set_aside
-    from postroom.compat.data.backup import copy, prepare_target
     from postroom.core.db.copy import clear_damaged_database, note_restore, open_side, read_files
+    from postroom.core.db.release_0_1.backup import copy, prepare_target
     from postroom.core.settings_loader import set_database, write
 
     files = read_files(file)
     try:
         settings, damaged = load_settings({}), False
-    except click.UsageError:
+    except BadSettings:
         settings, damaged = salvage_settings(), True
     if settings.config.exists() and not replace:
         raise Conflict(f"there are settings in {settings.config} already", hint="add --replace to overwrite them")
@@ -96,9 +96,9 @@ def move(database: str, replace: bool) -> None:
     DATABASE is postgresql://USER:PASSWORD@HOST/NAME, or a SQLite file. Stop all daemons first. The old database is
     left unchanged.
     """
-    from postroom.compat.data.backup import copy, prepare_target
-    from postroom.compat.data.in_place import refuse_running
     from postroom.core.db.copy import open_side
+    from postroom.core.db.release_0_1.backup import copy, prepare_target
+    from postroom.core.db.release_0_1.in_place import refuse_running
     from postroom.core.settings_loader import set_database
 
     settings = load_settings({})
@@ -121,7 +121,10 @@ def _to_url(file: Path) -> str:
 
 def _list_files(settings: "Settings", candidates: Iterable[str]) -> dict[str, Path]:
     """Return what a backup has besides the database, including the candidates that are in the secrets folder."""
-    names = ["programs.toml", ADMIN_TOKEN, *(name for name in candidates if Path(name).parent == Path(SECRETS))]
+    from postroom.core.settings_loader import ADOPTED_RULES
+
+    secrets = [name for name in candidates if Path(name).parent == Path(SECRETS)]
+    names = ["programs.toml", ADMIN_TOKEN, ADOPTED_RULES, *secrets]
     return {"postroom.toml": settings.config, **{name: settings.data / name for name in names}}
 
 

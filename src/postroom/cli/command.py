@@ -103,7 +103,7 @@ class Group(click.Group):
             known = {each.split()[-1]: each for each in (*self.nested, *self.list_commands(context))}
             [near] = [known[each] for each in get_close_matches(words[0], known, 1)] or ["--help"]
             path = context.command_path
-            raise UnknownCommand(f"there is no command {path} {words[0]}", hint=f"{path} {near}")
+            raise WrongUsage(f"there is no command {path} {words[0]}", hint=f"{path} {near}")
         return super().resolve_command(context, words)
 
 
@@ -111,14 +111,11 @@ class WrongUsage(Invalid):
     """A command was typed in a way that it does not have."""
 
 
-class BadSettings(click.UsageError):
-    """The settings have a mistake. Release 0.1's command of the same name may still accept them."""
+class BadSettings(WrongUsage):
+    """The settings have a mistake."""
 
-    hint = "correct that; `postroom doctor` then checks all settings"
-
-
-class UnknownCommand(WrongUsage):
-    """A group has no command of that name."""
+    def __init__(self, message: str) -> None:
+        super().__init__(message, hint="correct that; `postroom doctor` then checks all settings")
 
 
 class Duration(click.ParamType[float]):

@@ -72,14 +72,13 @@ def config() -> None:
 def _list_daemon(settings: Settings) -> Iterator[Setting]:
     """Yield all settings but the sources and the runners."""
     names = dict.fromkeys([*_FIRST_SETTINGS, *Settings.model_fields])
-    names |= dict.fromkeys(sorted(settings.model_fields_set))  # those of earlier releases, if they are written
     for name in names:
         if name in ("origin", "source", "runner"):
             continue
         is_in_file = name in settings.model_fields_set and name != "config"
         origin = settings.origin.get(name) or (str(settings.config) if is_in_file else DEFAULT)
         value = settings.database_url if name == "database" else getattr(settings, name)
-        yield from _flatten((type(settings).model_fields[name].alias or name,), value, origin)
+        yield from _flatten((name,), value, origin)
 
 
 def _list_runner(runner: Runner, limits: MachineLimits, file: str) -> Iterator[Setting]:

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import click
 
 from postroom.cli import output
-from postroom.cli.command import Command
+from postroom.cli.command import BadSettings, Command
 from postroom.cli.first_steps import advising_init, is_first_use
 from postroom.cli.polls import summarize
 from postroom.cli.runner import list_visible_runners
@@ -182,7 +182,7 @@ def _configured_runners() -> list["Runner"]:
     from postroom.cli.settings import load_settings
     from postroom.core.machine_limits import MachineLimits
 
-    with suppress(click.UsageError):
+    with suppress(BadSettings):
         settings = load_settings({})
         return [MachineLimits.of(settings).apply_to(runner) for runner in settings.runner]
     return []

@@ -63,7 +63,7 @@ def _ask(path: str, body: bytes) -> bytes:
         raise PermissionError("the agent program has withheld its token")
     token = token or os.read(os.open(f"{data}/admin-token", os.O_RDONLY), 1000).decode("utf-8-sig").strip()
     head = [f"POST {path} HTTP/1.1", "host: localhost", "connection: close", f"authorization: Bearer {token}"]
-    head.append("user-agent: postroom/hook")  # see USER_AGENT in core/request.py
+    head.append("user-agent: postroom/hook")
     variables = [f"PPID={os.getppid()}"]
     variables += [f"{name}={os.environ[name].strip()}" for name in PASSED_ON if name in os.environ]
     head += [f"content-length: {len(body)}", "postroom-environment: " + "\t".join(variables)]

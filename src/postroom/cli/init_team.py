@@ -9,7 +9,6 @@ from postroom.cli.command import WrongUsage
 from postroom.cli.settings import hide_password
 from postroom.cli.terminal import Terminal
 from postroom.core import settings_loader
-from postroom.core.files import read_text
 from postroom.core.machine import machine_id
 from postroom.core.settings import Settings
 from postroom.errors import Conflict, PostroomError
@@ -43,7 +42,7 @@ def find_team(url: str | None, settings: Settings, terminal: Terminal) -> Team:
 
 def join(team: Team, url: str, settings: Settings) -> list[tuple[str, str]]:
     """Write the database and the shared settings, and rename the runners whose names are taken. Return what changed."""
-    document = tomlkit.parse(read_text(settings.config))
+    document = settings_loader.open_document(settings.config, settings.data)
     document["database"] = url
     changes = [("database", hide_password(url))]
     for key, value in team.settings.items():

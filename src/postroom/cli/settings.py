@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from postroom.cli.command import BadSettings
 from postroom.core.address import data_folder
+from postroom.core.conversion.places import find_old_file
 
 if TYPE_CHECKING:
     from postroom.core.settings import Settings
@@ -19,10 +20,8 @@ def hide_password(url: str) -> str:
 
 def load_settings(flags: dict[str, Any]) -> "Settings":
     """Return the settings; refuse mistakes by name."""
-    from postroom.compat.settings.file import enable
     from postroom.core.settings_loader import load
 
-    enable()
     try:
         return load(flags)
     except ValueError as error:
@@ -31,16 +30,13 @@ def load_settings(flags: dict[str, Any]) -> "Settings":
 
 def has_settings() -> bool:
     """Whether there is a settings file. This does not load the code that reads one."""
-    from postroom.compat.settings.places import user_files
 
-    files = [data_folder() / "postroom.toml", *user_files(os.environ)]
+    files = [data_folder() / "postroom.toml", find_old_file(os.environ)]
     return bool(os.environ.get("POSTROOM_CONFIG")) or any(map(os.path.exists, files))
 
 
 def find_settings_file() -> Path:
     """Return the path of the settings file, which need not exist or be valid."""
-    from postroom.compat.settings.file import enable
     from postroom.core.settings_loader import find_file
 
-    enable()
     return find_file({})

@@ -1,8 +1,4 @@
-"""Shorten a list of names for a sentence.
-
-This is not in `text.py`, because a `todo complete` of release 0.8 that waits during an upgrade has the old `text`
-in memory when it loads today's `work.py`.
-"""
+"""Shorten a list of names for a sentence."""
 
 MAX_NAMED = 5
 

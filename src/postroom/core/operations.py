@@ -33,6 +33,8 @@ class Operation:
     """It is a long poll, which is cancelled if its caller leaves."""
     joinable: bool = False
     """A client may send independent calls in it. It is then refused at a lock, so that they can be sent apart."""
+    keyed: bool = False
+    """The header `Idempotency-Key` stands for an `idempotency_key` that the body leaves out."""
     exclude: Any = None
     """The fields to leave out of the result, in pydantic's notation."""
     streams: Any = None

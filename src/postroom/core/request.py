@@ -21,7 +21,6 @@ TIMEOUT_S = LONGEST_WAIT_S + 20
 LOOKUP_TIMEOUT_S = 1
 """How long completion and the typo check wait for a list of names."""
 USER_AGENT = "postroom/command"
-"""Without it, a daemon loads the routes of 0.1, which fails if it is still running since an upgrade."""
 
 
 class Request(NamedTuple):

@@ -14,12 +14,19 @@ from postroom.core.hosts import Host
 from postroom.core.preview import Preview, parse_preview
 from postroom.core.repository import check_directory
 
+REFERENCES = ("env:", "file:")
+"""How a value begins that says where a secret is."""
+
 
 def _check_secret(secret: str) -> str:
     """Check the format without quoting the value: errors appear in `status` and in the log."""
     if not re.fullmatch(r"whsec_[A-Za-z0-9+/]+=*", secret):
         raise ValueError("a secret must be whsec_ followed by base64")
     return secret
+
+
+def _check_secret_or_reference(value: str) -> str:
+    return value if value.startswith(REFERENCES) else _check_secret(value)
 
 
 def _check_pages_url(url: str) -> str:
@@ -62,8 +69,8 @@ def _check_unique_names(tables: list[Any], info: ValidationInfo) -> list[Any]:
     return tables
 
 
-Secret = Annotated[str, AfterValidator(_check_secret)]
-"""A signing secret in the Standard Webhooks format."""
+Secret = Annotated[str, AfterValidator(_check_secret_or_reference)]
+"""A signing secret in the Standard Webhooks format, or a reference to some."""
 UserPath = Annotated[Path, AfterValidator(expand_path)]
 Dollars = Annotated[float, Field(ge=0.01, le=1_000_000)]
 UNIQUE_NAMES = AfterValidator(_check_unique_names)
@@ -92,7 +99,13 @@ class OpencodeServer(Table):
     url: str
     """Base URL of the server, such as `http://127.0.0.1:4096`."""
     password: str = ""
-    """The server's `OPENCODE_SERVER_PASSWORD`, if it has one."""
+    """The server's `OPENCODE_SERVER_PASSWORD`, if it has one, or a reference to it: `env:NAME` or `file:PATH`."""
+
+    def read_password(self) -> str:
+        """Return the password itself. Raise ValueError if a reference cannot be read."""
+        if not self.password.startswith(REFERENCES):
+            return self.password
+        return " ".join(resolve_secret(self.password))
 
 
 class WebhookReceiver(Table):
@@ -103,11 +116,20 @@ class WebhookReceiver(Table):
     url: str
     """URL to which each message is posted."""
     secrets: Annotated[list[Secret], Field(min_length=1)]
-    """Standard Webhooks signing secrets (`whsec_…`). Requests are signed with all of them, to allow rotation."""
+    """Standard Webhooks signing secrets: `whsec_…`, `env:NAME` or `file:PATH`. Requests are signed with all of them,
+    to allow rotation."""
     channels: tuple[str, ...] = ()
     """Channels the agent subscribes to."""
     queues: tuple[QueueName, ...] = ()
     """Queues for which the agent is notified of waiting todos."""
+
+    def read_secrets(self) -> list[str]:
+        """Return the secrets themselves. Raise ValueError if a reference cannot be read, or has no valid secret."""
+        secrets: list[str] = []
+        for value in self.secrets:
+            text = " ".join(resolve_secret(value)) if value.startswith(REFERENCES) else value
+            secrets += map(_check_secret, text.split() or [""])
+        return secrets
 
 
 def _check_rule(rule: str) -> str:
@@ -371,6 +393,7 @@ class Settings(Table):
 
     def environment(self) -> dict[str, str]:
         """Return the environment variables that another process needs to load the same settings and secrets."""
-        names = re.findall(r"\benv:(\w+)", read_text(self.config)) if self.config.exists() else []
+        tables = self.model_dump_json(exclude={"config", "data"}, warnings=False)
+        names = re.findall(r"\benv:(\w+)", tables)
         secrets = {name: os.environ[name] for name in names if name in os.environ}
         return secrets | {variable: str(getattr(self, key)) for key, variable in self.origin.items()}

@@ -2,35 +2,30 @@
 
 import os
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
 from pathlib import Path
-from typing import Any, NamedTuple, TypeVar, get_args
+from typing import TYPE_CHECKING, Any, TypeVar, get_args
 
 from pydantic import BaseModel, ValidationError
 
 from postroom.core.address import DATA_FOLDER
+from postroom.core.conversion.model import Conversion
+from postroom.core.conversion.places import find_old_file
+from postroom.core.conversion.settings import FORMAT, convert
 from postroom.core.files import expand_path, parse_toml, read_text, write_atomically
 from postroom.core.settings import Settings
 from postroom.core.text import explain
 
+if TYPE_CHECKING:
+    from tomlkit import TOMLDocument
+
 Model = TypeVar("Model", bound=BaseModel)
 
 PREFIX = "POSTROOM_"
-
-
-class Extension(NamedTuple):
-    """Further spellings of settings, which an entry point may enable for the whole process."""
-
-    models: Mapping[type[BaseModel], Any] = {}
-    """Subclasses that validate in place of these models."""
-    variables: Mapping[str, str] = {}
-    """Fallback environment variables, by key."""
-    files: Callable[[Mapping[str, str]], list[Path]] = lambda environment: []
-    """Returns the settings files to try if the data folder has none."""
-
-
-extension = Extension()
+ADOPTED_RULES = "adopted-rules.json"
+"""In the data folder: the rules of release 0.1 that were moved from the database to the settings file."""
+NEW_FILE = f"format = {FORMAT}\n\n"
 
 
 def load(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Settings:
@@ -39,24 +34,25 @@ def load(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) 
     file = find_file(flags, environment)
     if "config" in values and not file.exists():
         raise ValueError(f"{origin['config']}: there is no file {file}")
-    return check(Settings, read(file) | values | {"config": file, "origin": origin}, file, origin)
+    values = read(file) | values
+    if environment.get("POSTROOM_DATABASE_URL") and "database" not in values:  # an empty SQLite file would be opened
+        raise ValueError("POSTROOM_DATABASE_URL: rename this variable to POSTROOM_DATABASE")
+    return check(Settings, values | {"config": file, "origin": origin}, file, origin)
 
 
 def find_file(flags: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Path:
     """Return the path of the settings file, which need not exist."""
     values, _ = _read_overrides(flags, environment)
     folder = expand_path(values.get("data", DATA_FOLDER))
-    files = [folder / "postroom.toml", *extension.files(environment)]
+    files = [folder / "postroom.toml", find_old_file(environment)]
     return expand_path(values.get("config") or next(filter(os.path.exists, files), files[0])).absolute()
 
 
 def _read_overrides(flags: Mapping[str, Any], environment: Mapping[str, str]) -> tuple[dict[str, Any], dict[str, str]]:
     """Return the settings given as flags or variables, and the flag or variable of each."""
     values, origin = {}, {}
-    for key, variable in [
-        *extension.variables.items(),
-        *((key, PREFIX + key.upper()) for key in Settings.model_fields),
-    ]:
+    for key in Settings.model_fields:
+        variable = PREFIX + key.upper()
         if value := environment.get(variable, "").strip():
             values[key], origin[key] = value, variable
     for key, flag in flags.items():
@@ -66,10 +62,10 @@ def _read_overrides(flags: Mapping[str, Any], environment: Mapping[str, str]) ->
 
 
 def set_database(file: Path, url: str) -> None:
-    """Let the settings name this database. Everything else in the file stays."""
+    """Let the settings name this database. Everything else in the file stays, its format too."""
     import tomlkit
 
-    document = tomlkit.parse(read_text(file) if file.exists() else "")
+    document = tomlkit.parse(read_text(file) if file.exists() else NEW_FILE)
     document["database"] = url
     write(file, tomlkit.dumps(document))
 
@@ -80,7 +76,34 @@ def write(file: Path, text: str) -> None:
     write_atomically(file.resolve(), text, mode=0o600)
 
 
+def open_document(file: Path, data: Path) -> "TOMLDocument":
+    """Return the settings file for editing. An old one is converted first, and its copy is kept in `data`."""
+    import tomlkit
+
+    from postroom.core.conversion.rewrite import rewrite
+
+    read(file)  # whose error names the file
+    rewrite(file, data)
+    return tomlkit.parse(read_text(file) if file.exists() else NEW_FILE)
+
+
 def read(file: Path) -> dict[str, Any]:
+    """Return the settings in a file of any format, as they are written today. Raise ValueError."""
+    values = read_converted(file).values
+    del values["format"]
+    return values
+
+
+def read_converted(file: Path) -> Conversion:
+    """Convert a settings file in memory. Raise ValueError."""
+    values = read_toml(file)
+    try:
+        return convert(values, file.parent)
+    except ValueError as error:
+        raise ValueError(f"{file}: {error}") from None
+
+
+def read_toml(file: Path) -> dict[str, Any]:
     """Return the content of a TOML file, or nothing if there is none; raise ValueError if it cannot be read."""
     try:
         return parse_toml(read_text(file) if file.exists() else "")
@@ -96,9 +119,8 @@ def check(
     context: object = None,
 ) -> Model:
     """Return values as a model. `origin` names the flags and variables of those that do not come from the file."""
-    extended: type[Model] = extension.models.get(model, model)
     try:
-        return extended.model_validate(values, context=context)
+        return model.model_validate(values, context=context)
     except ValidationError as error:
         text, mistakes = read_text(file) if file.exists() else "", []
         for wrong in error.errors():
@@ -119,7 +141,7 @@ def _explain(mistake: Mapping[str, Any], key: str, model: type[BaseModel]) -> st
     known = _list_keys(model)
     table, _, name = key.rpartition(".")
     siblings = [each.rpartition(".")[2] for each in known if each.rpartition(".")[0] == table]
-    if name in known:
+    if name in known or name == "format":
         return f"{message}; move {name} above the first table"
     near = get_close_matches(name.lower(), siblings, 1, 0.7) or [each for each in known if each.endswith(f".{name}")]
     return f"{message}; did you mean {near[0]}?" if near else message

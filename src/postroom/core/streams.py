@@ -30,11 +30,6 @@ current_delivery: ContextVar[Delivery | None] = ContextVar("current_delivery", d
 """The response to the HTTP request that is being handled, if any."""
 
 
-def has_streams(result: object) -> bool:
-    """Return whether a result is a dictionary with a stream among its values."""
-    return isinstance(result, dict) and any(isinstance(value, AsyncGeneratorType) for value in result.values())
-
-
 async def collect(stream: Stream[T]) -> list[T]:
     """Return all items of a stream."""
     return [item async for chunk in stream for item in chunk]

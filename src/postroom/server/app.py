@@ -37,10 +37,8 @@ import postroom.sources.routes
 import postroom.unattended.issues.ledger.routes
 import postroom.unattended.runners.log_routes
 import postroom.unattended.runners.routes
-from postroom.compat.data import import_database
-from postroom.compat.http.middleware import Release01
-from postroom.compat.settings import daemon as old_settings
 from postroom.core.db import connect
+from postroom.core.db.release_0_1 import import_database
 from postroom.core.http import http
 from postroom.core.http.operations import derive_routes
 from postroom.core.http.spool import SpoolResponses
@@ -54,6 +52,7 @@ from postroom.server.monitoring.metrics import MeasureRequests
 from postroom.server.pages import view
 from postroom.server.reader_responses import RedactForReaders
 from postroom.server.services import Services
+from postroom.sources.settings_file import load_settings_file
 
 VERSION = version("postroom")
 ROUTES = (
@@ -79,7 +78,7 @@ OPERATION_ROUTES = [
 
 def create_app(settings: Settings, collaborators: Collaborators | None = None) -> FastAPI:
     """Return the app. Its database is open for as long as the app runs. Raise ValueError for a mistake in a file."""
-    old_settings.prepare(settings)
+    load_settings_file(settings.config)  # commands leave the sources and the secrets unchecked
     programs = load_programs(settings.data / "programs.toml")
     tools = LazyTools()
 
@@ -100,9 +99,7 @@ def create_app(settings: Settings, collaborators: Collaborators | None = None) -
     app.router.lifespan_context = lifespan  # as an argument, it would make FastAPI analyse every route at the start
     app.state.port = settings.port
     app.add_middleware(RedactForReaders)
-    app.add_middleware(Release01)
     app.add_middleware(http.LocalOnly, hooks_port=settings.hooks_port, refuse=view.refuse, pages_url=settings.pages_url)
-    old_settings.add_middleware(app, settings)
     app.add_middleware(MeasureRequests)
     app.add_middleware(SpoolResponses)
     http.add_error_handlers(app, view.refuse)

@@ -21,7 +21,6 @@ import uvloop
 from fastapi import FastAPI
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
-from postroom.compat.settings.daemon import more_listeners
 from postroom.core.http.coalescing import CoalescingWriter
 from postroom.core.http.limits import MAX_HEAD
 from postroom.core.settings import Settings
@@ -65,12 +64,6 @@ class HeadLimitProtocol(HttpToolsProtocol):
             self.client = PEER  # only a request without an address counts as the user's own
 
     def data_received(self, data: bytes) -> None:
-        if self.cycle is None and not self.client and self.head_room == MAX_HEAD and data.lstrip().startswith(b"{"):
-            from postroom.compat.http.lines import take_over  # 0.1 served the terminal protocol on this socket
-
-            self.connections.discard(self)
-            take_over(self.transport, data, _services(self.config))
-            return
         while data and not self.transport.is_closing():
             size = len(data)
             if self.head_room == 0:
@@ -149,7 +142,7 @@ def run(settings: Settings) -> None:
     except ValueError as error:
         raise Invalid(str(error)) from None
     say = logger.info if settings.log == "json" else partial(print, flush=True)
-    uvloop.run(_serve(app, [pages, hooks, *unix, *more_listeners(settings)], say))
+    uvloop.run(_serve(app, [pages, hooks, *unix], say))
 
 
 async def _serve(app: FastAPI, sockets: list[socket.socket], say: Callable[[str], None]) -> None:

@@ -6,9 +6,6 @@ from functools import partial
 
 from starlette.requests import Request
 
-from postroom.compat.settings import daemon as old_settings
-from postroom.compat.settings.receivers import Receivers
-from postroom.compat.settings.webhooks import OldSources, OldWebhooks
 from postroom.core.auth.invitations import Invitations
 from postroom.core.auth.model import Role
 from postroom.core.auth.routes import identify
@@ -32,6 +29,7 @@ from postroom.mail.delivery.pane_watcher import PaneWatcher
 from postroom.mail.delivery.programs import Program
 from postroom.mail.delivery.session import Sessions
 from postroom.mail.delivery.stops import Stops
+from postroom.mail.delivery.webhook import Webhook
 from postroom.mail.identity.model import local_reach
 from postroom.programs.trouble import find_kind
 from postroom.queue.checks.checkers import Checkers
@@ -53,8 +51,11 @@ from postroom.server.monitoring.model import Status
 from postroom.server.monitoring.status import Monitor
 from postroom.server.monitoring.trace import Tracer
 from postroom.server.monitoring.watcher import ProblemWatcher
+from postroom.server.settings_upgrade import SettingsUpgrade
 from postroom.server.settings_watcher import SettingsWatcher
 from postroom.sources.polling.service import Polling
+from postroom.sources.registry import Sources
+from postroom.sources.service import Webhooks
 from postroom.unattended.issues.destinations import fetching
 from postroom.unattended.issues.ledger.service import Board
 from postroom.unattended.issues.ledger.store import Ledger
@@ -99,7 +100,7 @@ class Services(CoreServices):
         self.checkers = Checkers(self.todos, self.agents, self.checked_attempts, _end_check_processes)
         self.hooks = Hooks(database, self.agents, self.messages, self.todos, self.notices, missed_stops, self.checkers)
 
-        self.sources = OldSources(database, settings.config, collaborators.connect_forge)
+        self.sources = Sources(settings.config, collaborators.connect_forge)
         self.forges = self.sources.forges
         self.issues = Issues(
             sources=self.sources,
@@ -107,7 +108,7 @@ class Services(CoreServices):
             notifications=self.notifications,
             is_runner_claim=self._is_runner_claim,
         )
-        self.webhooks = OldWebhooks(self.todos, self.sources, self.issues, settings.hooks_port, settings.data)
+        self.webhooks = Webhooks(self.todos, self.sources, self.issues, settings.hooks_port, settings.data)
         self.polling = Polling(todos=self.todos, sources=self.sources, issues=self.issues, daemon=name)
         machines = Machines(
             database,
@@ -140,7 +141,7 @@ class Services(CoreServices):
         wait_notices = WaitNotices(waits=waits, outlets=self.issues.outlets, replies=self.issues.replies)
         self.board = Board(self.todos, waits, read_budget=self.runners.read_issue_budget)
 
-        receivers = Receivers(settings.webhook, self.agents, database)
+        receivers = Webhook(settings.webhook, self.agents)
         stops = Stops(database, find_kind)
         panes = Sessions(database, tmux.Tmux(programs), missed_stops, ToolLoading(settings.data), stops)
         adapters: dict[str, Adapter] = {"tmux": panes, "session": panes, "webhook": receivers}
@@ -152,10 +153,9 @@ class Services(CoreServices):
             settings.config, sources=self.sources, notifications=self.notifications, runners=self.runners
         )
         self.ticks: list[Callable[[], Awaitable[None]]] = [
+            SettingsUpgrade(settings.config, settings.data, database=database, queues=self.queues).tick,
             self.settings_watcher.tick,
-            self.sources.tick,
             self.issues.outlets.tick,
-            *old_settings.configure(settings, self.messages, self.queues),
             self.agents.tick,
             PaneWatcher(self.agents, panes.panes).tick,
             self.messages.tick,

@@ -10,7 +10,6 @@ import postroom.queue.schedules.tools
 import postroom.queue.todos.tools
 import postroom.sources.tools
 import postroom.unattended.runners.tools
-from postroom.compat.mcp.server import ToolServer
 from postroom.core.http import mcp
 from postroom.server.run_tools import narrow_for_runs
 
@@ -31,10 +30,10 @@ TOOLS = (
 )
 
 
-def build_server() -> ToolServer:
+def build_server() -> mcp.ToolServer:
     """Return a new server."""
     # Claude Code would wait half a minute for subscriptions before it uses the tools.
-    return ToolServer(
+    return mcp.ToolServer(
         "postroom",
         instructions=INSTRUCTIONS,
         version=version("postroom"),

@@ -22,24 +22,12 @@ class RuleTodo:
     rule: str
     todo: NewTodo
     appends: bool
-    joins: bool = False
-
-
-Planned = RuleTodo
-"""Its name in 0.3."""
 
 
 def plan(decision: Decision, *, event_id: str, source: str) -> list[RuleTodo]:
     """Return the todos of a decision, with their origin."""
     return [
-        RuleTodo(
-            event_id=event_id,
-            source=source,
-            rule=rule,
-            todo=todo,
-            appends=rule in decision.appending,
-            joins=rule in decision.joining,
-        )
+        RuleTodo(event_id=event_id, source=source, rule=rule, todo=todo, appends=rule in decision.appending)
         for rule, todo in decision.todos
     ]
 
@@ -54,9 +42,8 @@ class Intake:
 
     async def receive(self, planned: Sequence[RuleTodo]) -> list[EventTodo]:
         """Create the todos of new events, or update the waiting todos that have the same keys."""
-        links = await self._create([each for each in planned if each.joins], update=False)
-        replacing = [each for each in planned if not (each.appends or each.joins)]
-        links += await self._create([each for each in replacing if each.todo.trusted], update=True)
+        replacing = [each for each in planned if not each.appends]
+        links = await self._create([each for each in replacing if each.todo.trusted], update=True)
         links += await self._create_untrusted([each for each in replacing if not each.todo.trusted])
         for each in planned:
             if each.appends:  # one at a time, so that each sees the text of the one before

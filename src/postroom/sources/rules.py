@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from functools import cache
 from pathlib import Path
 from string import Formatter
-from typing import Annotated, Any, ClassVar, NamedTuple, TypeVar
+from typing import Annotated, Any, NamedTuple, TypeVar
 
 from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Field
 
@@ -83,9 +83,6 @@ class Rule(BaseModel):
     delay_s: Annotated[float, Field(ge=0)] = 0
     """Seconds before the todo can be claimed."""
 
-    updates: ClassVar[bool] = True
-    """Whether an event updates or follows the unfinished todo with the same key, rather than only joining it."""
-
     def mismatch(self, facts: Facts, accounts: Sequence[str]) -> str:
         """Return the first condition that does not hold, in words, or an empty text."""
         for name, patterns in self.when.items():
@@ -100,10 +97,6 @@ class Rule(BaseModel):
                 return f"{name} is {', '.join(filter(None, known)) or 'empty'}, not {' or '.join(wanted)}"
         return ""
 
-    def make_todo(self, facts: Facts, words: Mapping[str, str], *, trusted: bool) -> NewTodo:
-        """Return the todo for a matching event."""
-        return _make_todo(self, facts, words, trusted=trusted)
-
 
 class Decision(NamedTuple):
     """What an event becomes: todos with the rules that make them, and how each rule was judged."""
@@ -114,8 +107,6 @@ class Decision(NamedTuple):
     """The names of the rules that have `append` set."""
     untrusted: str = ""
     """Why the todos need approval; empty if they do not."""
-    joining: frozenset[str] = frozenset()
-    """The names of the rules that leave an unfinished todo with the same key as it is."""
 
     @property
     def summary(self) -> str:
@@ -148,11 +139,7 @@ def decide(
     if facts.stops:
         return Decision(todos=[], steps=["stop signal: cancels the session's todos"])
     decision = Decision(
-        todos=[],
-        steps=[],
-        appending=frozenset(rule.name for rule in rules if rule.append),
-        untrusted=untrusted,
-        joining=frozenset(rule.name for rule in rules if not rule.updates),
+        todos=[], steps=[], appending=frozenset(rule.name for rule in rules if rule.append), untrusted=untrusted
     )
     outcome = "no rule matches"
     for rule in rules or [Rule(name="every event")]:
@@ -164,7 +151,7 @@ def decide(
             outcome = veto
             continue
         if not rule.drop:
-            decision.todos.append((rule.name, rule.make_todo(visible or facts, words, trusted=not untrusted)))
+            decision.todos.append((rule.name, _make_todo(rule, visible or facts, words, trusted=not untrusted)))
         decision.steps.append(f"{rule.name}: {'dropped' if rule.drop else 'todo'}")
         if not rule.goes_on:
             return decision

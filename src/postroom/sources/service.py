@@ -218,7 +218,7 @@ class Webhooks:
             raise Invalid(str(error), field="provider") from None
         table = tomlkit.item({"name": new.name, "provider": provider, "queue": new.queue, "secrets": [secret]})
         table.trivia.indent = "\n"
-        self.registry.configure(edit_sources(self.file, lambda found: found.append(table)))
+        self.registry.configure(edit_sources(self.file, self.data, lambda found: found.append(table)))
         return self._show(new.name, secret=secret)
 
     def rotate_secret(self, caller: Caller, name: str, secret: str | None, drop_old: bool) -> SourceShown:
@@ -232,14 +232,16 @@ class Webhooks:
                     known = [*([new] if new else []), *table.get("secrets", [])]
                     table["secrets"] = known[:1] if drop_old else known
 
-        self.registry.configure(edit_sources(self.file, rotate))
+        self.registry.configure(edit_sources(self.file, self.data, rotate))
         return self._show(name, secret=new)
 
     def remove_source(self, caller: Caller, name: str) -> None:
         """Remove a source from the settings file, and the token that `init` has saved for it. Its events stay."""
         caller.check_admin()
         name, tokens = self.source(name).name, saved_tokens.list_files([self.source(name)], self.data)
-        left = edit_sources(self.file, lambda found: found.pop([table["name"] for table in found].index(name)))
+        left = edit_sources(
+            self.file, self.data, lambda found: found.pop([table["name"] for table in found].index(name))
+        )
         self.registry.configure(left)
         for file in tokens - saved_tokens.list_files(left.values(), self.data):
             file.unlink(missing_ok=True)

@@ -5,11 +5,10 @@ from pathlib import Path
 from typing import Annotated, Any, Self
 
 import tomlkit
-from pydantic import model_validator
+from pydantic import ValidationInfo, model_validator
 from tomlkit.items import AoT
 
 from postroom.core import settings, settings_loader
-from postroom.core.files import read_text
 from postroom.errors import Invalid
 from postroom.sources.settings import Source
 
@@ -26,6 +25,15 @@ class SettingsFile(settings.Settings):
         for each in self.runner:
             if each.publish_to and each.publish_to not in hosts:
                 raise ValueError(f"publish_to of the runner {each.name} must name the source of a forge")
+        return self
+
+    @model_validator(mode="after")
+    def _check_references(self, info: ValidationInfo) -> Self:
+        if (info.context or {}).get("resolve_secrets"):
+            for receiver in self.webhook:
+                receiver.read_secrets()
+            for server in self.opencode:
+                server.read_password()
         return self
 
     @property
@@ -47,14 +55,13 @@ def load_sources(file: Path) -> dict[str, Source]:
     return load_settings_file(file).sources
 
 
-def edit_sources(file: Path, change: Callable[[AoT], None], *, resolve_secrets: bool = True) -> dict[str, Source]:
+def edit_sources(file: Path, data: Path, change: Callable[[AoT], None]) -> dict[str, Source]:
     """Let `change` edit the tables, and return the sources. From then on only the owner can read the file.
 
     Raise Invalid if the file has a mistake, or would have one.
     """
     try:
-        settings_loader.read(file)  # whose error names the file
-        document = tomlkit.parse(read_text(file) if file.exists() else "")
+        document = settings_loader.open_document(file, data)
         if not document.get("source"):
             document.pop("source", None)
             document["source"] = tomlkit.aot()
@@ -63,7 +70,9 @@ def edit_sources(file: Path, change: Callable[[AoT], None], *, resolve_secrets: 
         after = [each.get("name") for each in document["source"]]
         drop_hosts(document, [name for name in before if name and name not in after])
         text = tomlkit.dumps(document)
-        sources = _check(tomlkit.parse(text).unwrap(), file, resolve_secrets=resolve_secrets).sources
+        values = tomlkit.parse(text).unwrap()
+        del values["format"]
+        sources = _check(values, file).sources
         settings_loader.write(file, text)
     except (OSError, ValueError) as error:
         raise Invalid(str(error)) from None
@@ -78,5 +87,5 @@ def drop_hosts(document: Mapping[str, Any], removed: Collection[str]) -> None:
 
 
 def _check(values: dict[str, Any], file: Path, *, resolve_secrets: bool = True) -> SettingsFile:
-    context = {"resolve_secrets": resolve_secrets, "folder": file.parent}
+    context = {"resolve_secrets": resolve_secrets}
     return settings_loader.check(SettingsFile, values | {"config": file}, file, context=context)

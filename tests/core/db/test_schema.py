@@ -7,8 +7,8 @@ import psycopg
 import pytest
 
 from engines import on_postgresql
-from postroom.compat.data import import_database
 from postroom.core.db import connect
+from postroom.core.db.release_0_1 import import_database
 from postroom.core.db.schema import CORE_TABLES, TABLES, VERSIONS
 from postroom.errors import Unavailable
 

@@ -250,7 +250,7 @@ async def test_commands_say_when_there_are_more_messages(post, bob):
 async def test_an_agent_that_writes_without_end_is_stopped(
     post: Post, anna: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(post.app.state.messages, "rate_limit", 2)
+    monkeypatch.setattr("postroom.mail.messages.service.MOST_A_MINUTE", 2)
     token = (await anna.request("POST", "/v1/tokens", {"name": "carl"}))["token"]
     async with post.agent("carl") as carl:
         carl.http.headers["authorization"] = f"Bearer {token}"

@@ -1,6 +1,5 @@
 """A reader sees issues, runs, logs and costs, but no hidden work and no credential, and can change nothing."""
 
-import json
 import re
 from types import SimpleNamespace
 from urllib.parse import quote
@@ -8,11 +7,9 @@ from urllib.parse import quote
 import httpx2
 import pytest
 
-from core.http.calls import OPEN, Call, list_calls, send
+from core.http.calls import OPEN, list_calls, send
 from engines import on_sqlite
 from patience import PATIENCE_S
-from postroom.compat.http import route as old_routes
-from postroom.compat.mcp.server import OLD_ARGUMENTS
 from postroom.core.auth.model import Caller, NewToken
 from postroom.core.auth.readers import READER_ROUTES
 from postroom.core.db import connect
@@ -55,18 +52,10 @@ async def reader(post):
 
 
 async def list_all_calls(post, *, id, name):
-    """Return a request for every route, page and tool, today's and those of release 0.1."""
+    """Return a request for every route, page and tool."""
     known = {"id": id, "name": name, "wait_s": 0, "queue": "inbox", "source": "forge", "page": "/"}
     known |= {"client": "claude", "event": "Stop", "request_id": "chk_1"}
     calls = list(list_calls(post.app, await build_server().list_tools(), known))
-    old_routes.find_route("GET", "/")  # loads the table
-    for route in old_routes.ROUTES:
-        path = re.sub(r"{[^}]*}", id, route.path)
-        for prefix in ("", "/v0.1"):
-            calls.append(Call(f"0.1 {route.path}", route.method, prefix + path, "" if route.method == "GET" else "{}"))
-    for tool in OLD_ARGUMENTS:
-        request = {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": tool, "arguments": {}}}
-        calls.append(Call(f"0.1 {tool}", "POST", "/v0.1/mcp", json.dumps(request)))
     return [call for call in dict.fromkeys(calls) if call.name not in {*OPEN, *SIGN_IN}]
 
 

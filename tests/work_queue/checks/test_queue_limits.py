@@ -1,17 +1,13 @@
 """A token that is limited to some queues, on every route, page and tool."""
 
-import json
 import re
 from pathlib import Path
-from urllib.parse import urlencode
 
 import pytest
 
-from core.http.calls import Call, fill, list_calls, send
+from core.http.calls import list_calls, send
 from engines import on_sqlite
 from postroom.client import Client
-from postroom.compat.http import route as old_routes
-from postroom.compat.mcp import tools as old_tools
 from postroom.core.address import Daemon
 from postroom.errors import NotFound
 from postroom.server.tools import build_server
@@ -55,25 +51,6 @@ async def fill_queue(post, person, ann):
     return [{"id": id, "lease_id": leases.get(id, "ls_1")} for id in ids]
 
 
-def list_old_calls(known):
-    """Give requests to the routes and tools of release 0.1."""
-    old_routes.find_route("GET", "/")  # loads the table
-    for whole in (True, False):
-        for route in old_routes.ROUTES:
-            schema = old_routes.fields_of(route.handler).model_json_schema()
-            values = fill(schema, known, schema.get("$defs"), whole)
-            path = "/v0.1" + re.sub(r"{(\w+)[^}]*}", lambda field: known.get(field[1], "x"), route.path)
-            if route.method == "GET":
-                yield Call(f"0.1:{route.path}", "GET", f"{path}?{urlencode(values, True)}")
-            else:
-                yield Call(f"0.1:{route.path}", route.method, path, json.dumps(values))
-        for name, tool in old_tools.TOOLS.items():
-            schema = old_routes.fields_of(tool).model_json_schema()
-            params = {"name": name, "arguments": fill(schema, known, schema.get("$defs"), whole)}
-            request = {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params}
-            yield Call(f"0.1:{name}", "POST", "/v0.1/mcp", json.dumps(request))
-
-
 async def list_all_calls(post, things):
     tools = await build_server().list_tools()
     common = {"wait_s": 0, "client": "claude", "event": "Stop", "page": "/", "request_id": "chk_1"}
@@ -92,7 +69,7 @@ async def list_all_calls(post, things):
     for number, thing in enumerate(things):
         known = common | {"todo_id": thing["id"], "name": (QUEUE, "wages", "ann")[number % 3], "queue": QUEUE} | thing
         known |= {"after": [thing["id"]], "verb": "fail" if number % 2 else "complete"}
-        for call in [*list_calls(post.app, tools, known), *list_old_calls(known)]:
+        for call in list_calls(post.app, tools, known):
             if thing["id"] == "msg_1" or not MAIL.search(call.name):  # the caller would read back what it has sent
                 calls.append(call)
     return list(dict.fromkeys(calls))

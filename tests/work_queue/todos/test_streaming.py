@@ -135,18 +135,6 @@ async def test_a_large_todo_with_other_content_undoes_the_whole_batch(http):
     assert len((await http.get("/v1/todos")).json()["todos"]) == 1
 
 
-async def test_batches_of_older_clients_are_streamed_too(http, loaded):
-    first = await call(http, "batch", todos=new(payload=LARGE))
-    del http.headers["postroom-agent"]
-    keyed = await http.post("/v1/todos/batch", json={"todos": new()}, headers={"idempotency-key": "k"})
-    assert keyed.json() == [result | {"created": False} for result in first]
-    old = await http.post("/v0.1/v1/todos/batch", json={"todos": [{}, *new(), {}]})
-    before, *existing, after = old.json()["results"]
-    assert before.keys() == after.keys() == {"error"}
-    assert [result["todo"]["payload"] for result in existing] == [LARGE] * COUNT
-    assert loaded["todos.load"] == [1] * 2 * COUNT
-
-
 async def test_outcomes_load_large_todos_in_chunks(http, loaded):
     leases = await claim_new(http, payload=LARGE)
     leases[2]["lease_id"] = "wrong"

@@ -12,6 +12,7 @@ import tomlkit
 from postroom.cli.demo import narration, shop
 from postroom.cli.demo.narration import say
 from postroom.cli.demo.stage import POSTROOM, Stage, expect, wait_for
+from postroom.core.conversion.settings import FORMAT
 
 QUEUE = "issues"
 
@@ -30,7 +31,7 @@ def configure_runner(stage: Stage) -> None:
         "evidence": True,
     }
     stage.data.mkdir(0o700)
-    (stage.data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
+    (stage.data / "postroom.toml").write_text(tomlkit.dumps({"format": FORMAT, "runner": [runner]}))
 
 
 def play(stage: Stage) -> None:

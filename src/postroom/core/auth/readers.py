@@ -37,7 +37,7 @@ def admit(caller: Caller, scope: Scope) -> None:
     """Raise Forbidden if a reader asks for anything but a listed route."""
     if not caller.is_reader:
         return
-    route = scope.get("route")  # the routes of release 0.1 set none
+    route = scope.get("route")
     if scope["method"] != "GET" or route is None or route.path not in READER_ROUTES:
         raise Forbidden(f"a reader may only look at issues, runs, logs and costs, and {caller.name} is a reader")
     scope[FOR_READER] = True

@@ -14,9 +14,12 @@ from postroom.core.http.services import services_of
 from postroom.core.http.spool import spool_json
 from postroom.core.locks import is_joined
 from postroom.core.operations import Operation, Operations, is_model, render
-from postroom.errors import Conflict, Contended
+from postroom.errors import Conflict, Contended, Invalid
 
 Identify = Callable[[Request], Awaitable[object]]
+
+MAX_HEADER_KEY = 250
+"""A key has at most 256 characters, with the position in a batch."""
 
 
 def derive_routes(operations: Operations, identify: Identify) -> list[BusyRoute]:
@@ -45,6 +48,8 @@ def _endpoint(operation: Operation, identify: Identify) -> Callable[..., Awaitab
         return Response(to_json(render(result, operation.exclude)), status, media_type="application/json")
 
     async def endpoint(request: Request, **arguments: Any) -> Response:
+        if operation.keyed and "idempotency-key" in request.headers:
+            arguments = _add_key(arguments, request.headers["idempotency-key"])
         work = respond(request, arguments)
         with _refusing_at_locks() if operation.joinable and "postroom-joined" in request.headers else nullcontext():
             return await (while_connected(request.receive, work) if operation.waits else work)
@@ -67,6 +72,25 @@ def _locate(operation: Operation, parameter: inspect.Parameter) -> Any:
     if operation.method == "GET":
         return Annotated[parameter.annotation, Query()]
     return parameter.annotation if is_model(parameter) else Annotated[parameter.annotation, Body(embed=True)]
+
+
+def _add_key(arguments: dict[str, Any], key: str) -> dict[str, Any]:
+    """Give the key to the arguments that have none. The items of a batch get `KEY/0`, `KEY/1` and so on."""
+    if not (0 < len(key) <= MAX_HEADER_KEY and key.isprintable()):
+        raise Invalid(f"it must have 1 to {MAX_HEADER_KEY} printable characters", field="Idempotency-Key")
+    keyed = dict(arguments)
+    for name, value in arguments.items():
+        if name == "idempotency_key":
+            keyed[name] = value or key
+        elif isinstance(value, list):
+            keyed[name] = [_with_key(item, f"{key}/{position}") for position, item in enumerate(value)]
+        elif hasattr(value, "idempotency_key"):
+            keyed[name] = _with_key(value, key)
+    return keyed
+
+
+def _with_key(request: Any, key: str) -> Any:
+    return request if request.idempotency_key else request.model_copy(update={"idempotency_key": key})
 
 
 @contextmanager

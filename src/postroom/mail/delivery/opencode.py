@@ -54,7 +54,7 @@ class Opencode:
         self.servers = [
             httpx2.AsyncClient(
                 base_url=server.url,
-                auth=("opencode", server.password),
+                auth=("opencode", server.read_password()),
                 timeout=REQUEST_TIMEOUT_S,
                 limits=limits,
                 trust_env=False,

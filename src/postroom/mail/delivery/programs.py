@@ -152,7 +152,8 @@ def load_programs(file: Path) -> list[Program]:
     """Return the known programs, and those of a user's own file; raise ValueError that names file, line and key."""
     programs: dict[str, Program] = {}
     for source in (Path(__file__).with_name("programs.toml"), file):
-        programs |= settings_loader.check(RootModel[dict[str, Program]], settings_loader.read(source), source).root
+        values = settings_loader.read_toml(source)
+        programs |= settings_loader.check(RootModel[dict[str, Program]], values, source).root
     return list(programs.values())
 
 

@@ -32,6 +32,7 @@ class Webhook:
 
     def __init__(self, receivers: Sequence[WebhookReceiver], agents: Agents) -> None:
         self.receivers = {receiver.name: receiver for receiver in receivers}
+        self.secrets = {receiver.name: receiver.read_secrets() for receiver in receivers}
         self.has_endpoints = bool(receivers)
         self.agents = agents
         self.unattached = list(receivers)
@@ -60,9 +61,10 @@ class Webhook:
     async def deliver(self, agent: Agent, message: Due) -> None:
         """Post the message. A receiver knows a repeated one by its id, so every failure may be tried again."""
         receiver = self.receivers[agent.name]
-        body = await self.encode(receiver, message)
+        data = TypeAdapter(Message).dump_json(message, exclude=PRIVATE, exclude_none=True)
+        body = b'{"type":"message","data":' + data + b"}"
         now = str(int(time.time()))
-        signatures = [_sign(secret, f"{message.id}.{now}.".encode() + body) for secret in receiver.secrets]
+        signatures = [_sign(secret, f"{message.id}.{now}.".encode() + body) for secret in self.secrets[receiver.name]]
         headers = {"webhook-id": message.id, "webhook-timestamp": now, "webhook-signature": " ".join(signatures)}
         headers["content-type"] = "application/json"
         try:
@@ -70,11 +72,6 @@ class Webhook:
                 _check_response(receiver.name, answer)  # the body may be of any size, and is never read
         except (httpx2.TransportError, httpx2.InvalidURL) as error:
             raise Failed(f"{receiver.name} cannot be reached: {describe_error(error)}") from None
-
-    async def encode(self, receiver: WebhookReceiver, message: Due) -> bytes:
-        """Return the request body."""
-        data = TypeAdapter(Message).dump_json(message, exclude=PRIVATE, exclude_none=True)
-        return b'{"type":"message","data":' + data + b"}"
 
     async def find(self, agent: Agent, message: Due) -> None:
         """Nobody can know."""

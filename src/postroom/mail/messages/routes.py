@@ -15,7 +15,7 @@ operation = Operations("messages")
 Recipient = Annotated[Id | None, Field(description="Apply to this recipient only.")]
 
 
-@operation("POST /v1/messages", status=201, is_new=lambda sent, _: not sent.deduplicated)
+@operation("POST /v1/messages", status=201, keyed=True, is_new=lambda sent, _: not sent.deduplicated)
 async def send(new: NewMessage, service: Messages, caller: Caller) -> Sent:
     """Send a message. A repeated id or idempotency key returns the original message with status 200."""
     return await service.send(caller, new)

@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, nullcontext
 from dataclasses import replace
 
@@ -48,9 +48,6 @@ class Messages:
         self.sent: Counter[str] = Counter()
         """How many messages came with each token in this minute."""
         self.minute = 0.0
-        self.rate_limit: float = MOST_A_MINUTE
-        self.check_send: Callable[[Caller, NewMessage], Awaitable[None]] | None = None
-        """An optional policy, which raises to refuse a message."""
         self.talks: dict[frozenset[str | None], list[tuple[float, str]]] = {}
         """When two agents have answered each other, and who it was, since a person wrote to one of them."""
 
@@ -59,11 +56,9 @@ class Messages:
 
         If that one was for an attachment that has gone, it moves to the one that is named now.
         """
-        if caller.role != "admin" and self.sent[caller.token] >= self.rate_limit:
-            raise RateLimited(f"you have sent {self.rate_limit} messages in a minute")
+        if caller.role != "admin" and self.sent[caller.token] >= MOST_A_MINUTE:
+            raise RateLimited(f"you have sent {MOST_A_MINUTE} messages in a minute")
         author = replace(caller, name=await self.agents.resolve(caller, new.sender)) if new.sender else caller
-        if self.check_send:
-            await self.check_send(author, new)
         if new.reply_to:
             new = new.model_copy(update={"reply_to": await self._find_question(author, new.reply_to)})
         sender = new.sender or caller.name
@@ -177,15 +172,6 @@ class Messages:
             return
         if await self.agents.store.get(name):
             await self.mark_delivered(name, ids)
-
-    async def open_inbox(self, agent: str) -> None:
-        """Let a name receive mail before any token has used it."""
-        await self.agents.store.use(agent)
-
-    async def number_waiting(self, agent: str) -> None:
-        """Give queued messages their inbox positions without delivering them, for readers that page by position."""
-        if await self.store.unnumbered(agent):
-            await self.db.transaction(lambda tx: MessageStore(tx).number(agent))
 
     async def mark_delivered(self, agent: str, ids: Sequence[str]) -> bool:
         """Deliver queued messages that the agent has already seen, and return whether there was one."""

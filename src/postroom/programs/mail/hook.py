@@ -26,7 +26,7 @@ def main() -> None:
 def _fetch(body: str) -> str:
     head = ["POST /v1/hooks/mail HTTP/1.1", "host: localhost", "connection: close", f"content-length: {len(body)}"]
     head.append(f"authorization: Bearer {os.environ['POSTROOM_TOKEN']}")
-    head.append("user-agent: postroom/hook")  # see USER_AGENT in core/request.py
+    head.append("user-agent: postroom/hook")
     connection = socket(AF_UNIX)
     connection.connect(os.environ["POSTROOM_URL"].removeprefix("unix:"))
     connection.sendall("\r\n".join([*head, "", body]).encode())

@@ -35,14 +35,14 @@ class Finished(TypedDict):
     todos: NotRequired[Iterable[Todo | None]]
 
 
-@operation("POST /v1/todos", status=201, is_new=lambda todo, _: todo.created)
+@operation("POST /v1/todos", status=201, keyed=True, is_new=lambda todo, _: todo.created)
 async def create(new: NewTodo, service: Todos, caller: Caller) -> Created:
     """Create a todo. Status 200 returns the unfinished todo with the same idempotency key instead."""
     [created] = await scope.create(service, caller, [new])
     return created
 
 
-@operation("POST /v1/todos/batch", status=201, joinable=True, streams=list[Created])
+@operation("POST /v1/todos/batch", status=201, keyed=True, joinable=True, streams=list[Created])
 async def create_batch(todos: NewTodos, service: Todos, caller: Caller) -> Stream[Created]:
     """Create todos in one transaction."""
     return await scope.create_streamed(service, caller, todos)
@@ -184,7 +184,7 @@ async def unblock(id: Id, service: Blocking, caller: Caller) -> Todo:
     return await service.unblock(caller, id)
 
 
-@operation("POST /v1/todos/{id}/follow-up", status=201)
+@operation("POST /v1/todos/{id}/follow-up", keyed=True, status=201)
 async def follow_up(id: Id, text: Text, service: Blocking, caller: Caller, idempotency_key: Key | None = None) -> Todo:
     """Create a todo that continues this one, under the same subject."""
     return await service.follow_up(caller, id, text, idempotency_key)

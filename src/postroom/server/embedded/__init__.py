@@ -4,7 +4,6 @@ import re
 from pathlib import Path
 
 from postroom.client import Client
-from postroom.compat.settings.database import split_pooler
 from postroom.core.files import check_database_url, expand_path
 from postroom.errors import Misconfigured
 from postroom.server.embedded.backend import Embedded
@@ -25,8 +24,7 @@ def connect(url: str | Path, *, name: str = "python", pooler: bool = False) -> C
         url = f"sqlite:///{expand_path(file).absolute()}"
     elif not url.startswith(("postgresql://", "postgres://")):
         raise Misconfigured("url must start with sqlite:/// or postgresql://", field="url")
-    url, names_pooler = split_pooler(url)
-    return Client._over(Embedded(url, name=name, pooler=pooler or names_pooler))
+    return Client._over(Embedded(url, name=name, pooler=pooler))
 
 
 def _read_url(url: object) -> str:

@@ -9,10 +9,10 @@ from collections.abc import AsyncGenerator
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.compat.data import import_database
 from postroom.core import db
 from postroom.core.auth.model import Caller
 from postroom.core.auth.service import ADMIN
+from postroom.core.db.release_0_1 import import_database
 from postroom.core.db.schema import check_file
 from postroom.core.fields import AGENT_NAME
 from postroom.errors import Invalid, Unavailable

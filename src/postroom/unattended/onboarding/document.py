@@ -9,7 +9,7 @@ import tomlkit
 from tomlkit.items import AoT
 
 from postroom.core import settings_loader
-from postroom.core.files import read_text
+from postroom.core.address import data_folder
 from postroom.core.toml_editing import SUBTABLES, inline, update
 from postroom.errors import Invalid
 from postroom.sources.settings_file import drop_hosts
@@ -90,8 +90,8 @@ def _render_as_comments(kind: str, values: Mapping[str, Any]) -> list[str]:
 
 def _read(file: Path) -> tuple[Any, dict[str, Any]]:
     """Return a file's content twice: as a document that keeps the comments, and as plain values."""
-    text = read_text(file) if file.exists() else ""
-    return tomlkit.parse(text), tomllib.loads(text)
+    document = settings_loader.open_document(file, data_folder())
+    return document, tomllib.loads(tomlkit.dumps(document))
 
 
 def _write(file: Path, document: tomlkit.TOMLDocument, expected: dict[str, Any]) -> None:

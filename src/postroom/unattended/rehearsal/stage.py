@@ -16,6 +16,7 @@ from typing import Any
 import tomlkit
 
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon, short_temporary_root
+from postroom.core.conversion.settings import FORMAT
 from postroom.core.request import Request, send
 from postroom.errors import PostroomError
 from postroom.forges.forge import Forge
@@ -45,7 +46,7 @@ class Stage:
             raise forge.git_error(str(error)) from None
 
     def start_daemon(self, settings: Mapping[str, Any], *, token: str) -> None:
-        (self.folder / "postroom.toml").write_text(tomlkit.dumps(settings))
+        (self.folder / "postroom.toml").write_text(tomlkit.dumps({"format": FORMAT, **settings}))
         variables = {name: value for name, value in os.environ.items() if not name.startswith("POSTROOM_")}
         with (self.folder / "log").open("w") as log:
             self._daemon = daemon = subprocess.Popen(

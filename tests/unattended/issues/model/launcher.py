@@ -1,7 +1,4 @@
-"""Fork daemons of any release from one process that has the imports. They follow the model's clock.
-
-Modules are named as in release 0.3, since those names work in later ones too.
-"""
+"""Fork daemons from one process that has the imports. They follow the model's clock."""
 
 import gc
 import io
@@ -15,22 +12,27 @@ import tarfile
 import time
 from contextlib import contextmanager
 from importlib import import_module
-from importlib.util import find_spec
 from pathlib import Path
 from types import SimpleNamespace
 
 from leftovers import temporary_folder
+from postroom.core.db.postgres import PostgreSQL
+from postroom.core.db.sqlite import SQLite
+from postroom.core.settings import Settings
+from postroom.sources.settings import Source
 from unattended.issues.model.clock import REAL_WAIT_S, map_offset, read_offset_ms
 
 ROOT = Path(__file__).parents[4]
 CONSTANTS = {
     # No lease of a living daemon ends when the clock jumps. The model ends those of a killed one.
-    "outbox.worker.LEASE_S": 3600,
-    "polling.store.LEASE_S": 3600,
-    "runners.scheduler.LEASE_S": 3600,
-    "todos.service.LONGEST_GAP_MS": math.inf,
-    "polling.store.WAKE_GAP_MS": 0,
-    "polling.service.LOOK_AGAIN_S": 0.5,
+    "queue.outbox.worker.LEASE_S": 3600,
+    "sources.polling.store.LEASE_S": 3600,
+    "unattended.runners.scheduling.scheduler.LEASE_S": 3600,
+    "queue.todos.service.LONGEST_GAP_MS": math.inf,
+    "sources.polling.store.WAKE_GAP_MS": 0,
+    "sources.polling.service.LOOK_AGAIN_S": 0.5,
+    "unattended.runners.machines.service.BEAT_EVERY_S": 0,
+    "unattended.runners.machines.service.GRACE_S": 1.5,
 }
 
 
@@ -48,7 +50,7 @@ class Launcher:
 
 @contextmanager
 def launching(release=None):
-    """Yield a launcher for the installed code, or for a git revision."""
+    """Yield a launcher for the installed code, or for a git revision with the same module names."""
     with temporary_folder() as folder:
         if release:
             archive = subprocess.check_output(["git", "-C", ROOT, "archive", release, "src"])
@@ -66,14 +68,6 @@ def _replace(path, value):
     setattr(import_module(module), name, value)
 
 
-def _engines():
-    return import_module("postroom.db.sqlite").SQLite, import_module("postroom.db.postgres").PostgreSQL
-
-
-def _has_dispositions():
-    return bool(find_spec("postroom.issues") and find_spec("postroom.issues.look"))
-
-
 def _serve(*, data, database, clock, is_real):
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
     os.dup2(os.open(f"{data}/daemon.log", os.O_WRONLY | os.O_APPEND | os.O_CREAT), 1)
@@ -81,36 +75,27 @@ def _serve(*, data, database, clock, is_real):
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     memory = map_offset(clock)
     offset_ms = property(lambda _: read_offset_ms(memory), lambda *_: None)
-    for engine in _engines():
+    for engine in (SQLite, PostgreSQL):
         engine.clock_offset_ms = offset_ms
-    if _has_dispositions() and is_real:
-        _replace("issues.service.SWEEP_S", REAL_WAIT_S)
-        _replace("issues.look.MISSED_AFTER_MS", 1000 * REAL_WAIT_S)
-    elif _has_dispositions():
+    if is_real:
+        _replace("unattended.issues.service.SWEEP_S", REAL_WAIT_S)
+        _replace("unattended.issues.reconciling.reconciler.MISSED_AFTER_MS", 1000 * REAL_WAIT_S)
+    else:
         moved = SimpleNamespace(monotonic=lambda: time.monotonic() + read_offset_ms(memory) / 1000)
-        _replace("issues.service.time", moved)
-    if find_spec("postroom.runners.machines"):
-        _replace("outbox.worker.time", SimpleNamespace(time=lambda: time.time() + read_offset_ms(memory) / 1000))
+        _replace("unattended.issues.service.time", moved)
+    _replace("queue.outbox.worker.time", SimpleNamespace(time=lambda: time.time() + read_offset_ms(memory) / 1000))
     places = {"data": Path(data), "config": Path(data, "postroom.toml"), "database": database}
-    settings = import_module("postroom.settings").Settings(**places, port=0, hooks_port=0)
-    import_module("postroom.serve").run(settings)
+    import_module("postroom.server.serve").run(Settings(**places, port=0, hooks_port=0))
 
 
 def _main():
-    import_module("postroom.serve")
+    import_module("postroom.server.serve")
     for path, value in CONSTANTS.items():
         _replace(path, value)
-    if find_spec("postroom.runners.machines"):
-        _replace("runners.machines.service.BEAT_EVERY_S", 0)
-        _replace("runners.machines.service.GRACE_S", 1.5)
-    _engines()
-    for part in import_module("postroom.app").TOOLS if _has_dispositions() else ():
-        for tool in part.TOOLS:
-            import_module("postroom.edges.mcp").build_tool(tool)  # cached, and much of a daemon's start
+    import_module("postroom.server.tools").build_server()  # its tools are cached, and much of a daemon's start
     gc.freeze()
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-    source_settings = list(import_module("postroom.sources.settings").Source.model_fields)
-    print(json.dumps([_has_dispositions(), source_settings]), flush=True)
+    print(json.dumps([True, list(Source.model_fields)]), flush=True)
     for line in sys.stdin:
         if not (pid := os.fork()):
             return _serve(**json.loads(line))

@@ -21,7 +21,7 @@ DEADLINE_S = 120
 
 # Forking from a process that has done the imports saves most of a restart.
 processes = multiprocessing.get_context("forkserver")
-processes.set_forkserver_preload(["postroom.serve"])
+processes.set_forkserver_preload(["postroom.server.serve"])
 
 
 def plan(seed):

@@ -1,8 +1,0 @@
-"""Imports the databases of release 0.1."""
-
-
-def import_database(url: str) -> None:
-    """The `importer` of `db.connect`: convert a database of 0.1 in place, and leave any other untouched."""
-    from postroom.compat.data.in_place import convert_in_place  # loads the drivers of both engines
-
-    convert_in_place(url)

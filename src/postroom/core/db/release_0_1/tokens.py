@@ -1,0 +1,27 @@
+"""Converts tokens. Both releases store the SHA-256 of the secret."""
+
+import json
+import re
+from collections.abc import Iterator
+
+from postroom.core.db.release_0_1.reader import Reader, Record, pick
+from postroom.core.fields import AGENT_NAME
+
+VALID = "old.tokens where revoked_at is null"
+
+
+def tokens(old: Reader) -> Iterator[Record]:
+    """Revoked tokens are left out, since revoking now deletes a token."""
+    for row in old.rows(f"select * from {VALID}"):
+        if not re.fullmatch(AGENT_NAME, row["name"]):
+            old.warnings.append(f"token {row['name']} is not a valid agent name: its users must set POSTROOM_AGENT")
+        yield {
+            **pick(row, "id name role digest created_at"),
+            "queues": None if "*" in json.loads(row["queues"]) else row["queues"],
+        }
+
+
+def request_keys(old: Reader) -> Iterator[Record]:
+    """The old digests match no request, so a repeat is refused instead of taking effect twice."""
+    for row in old.rows("select * from old.requests"):
+        yield {**pick(row, "key digest created_at"), "token": row["principal"], "ids": "[]", "finished": True}
