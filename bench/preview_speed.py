@@ -86,7 +86,7 @@ def main() -> None:
     options = parser.parse_args()
     port = free_port()
     command = [sys.executable, "-m", "http.server", "--bind", "127.0.0.1", str(port)]
-    runner = {"sandbox": True, "clean_check": True, "preview": {"command": shlex.join(command), "port": port}}
+    runner = {"sandbox": True, "preview": {"command": shlex.join(command), "port": port}}
     with serve_local_gitea() as server, TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
         hosted, data = server.create_repository(), Path(folder)
         hosted.commit("main", make_files())

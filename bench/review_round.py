@@ -83,7 +83,7 @@ def measure(data: Path, hosted, setup: str) -> list[str]:
     hosted.commit("main", FILES)
     runner = {"setup": setup, "check": ".venv/bin/python -m pytest", "arguments": ["-c", AGENT]}
     runner |= {"reviewer": "sh", "reviewer_arguments": ["-c", REVIEWER]}
-    runner |= dict.fromkeys(("sandbox", "clean_check", "check_merge", "evidence", "reuse_workspace"), True)
+    runner |= dict.fromkeys(("sandbox", "check_merge", "reuse_workspace"), True)
     configure(data, hosted, runner=runner, poll=True, repositories=[hosted.name], require_label=True)
     with serve(data):
         hosted.label(hosted.open_issue())

@@ -33,8 +33,6 @@ repository = "{repository}"
 setup = "echo yes > installed"
 check = "sh tests/test_cart.sh"
 sandbox = true
-clean_check = true
-evidence = true
 """
 ABOUT = """\
 These are the successful `execve` calls of the daemon and its descendants, from a new todo to the end of its supervisor.

@@ -17,6 +17,8 @@ from processes import client, serve
 
 PACKAGE = Path(__file__).parent.parent / "tests/payloads"
 NOW = "date +%s.%N"
+AGENT = f"{NOW} | tee ended.txt"
+"""It changes a file, so that no stored result stands in for the check."""
 NPM_CI = benchmark.size("npm ci", smoke="npm ci --dry-run")
 CHECKS = {"step": NOW, "npm": f"{NPM_CI} --silent --ignore-scripts --no-audit --cache .npm && {NOW}"}
 ABOUT = """\
@@ -34,7 +36,7 @@ def configure(folder: Path) -> None:
     script = "git init -q; git add .; git -c user.name=dev -c user.email=dev@shop commit -qm First"
     subprocess.run(["sh", "-ec", script], cwd=shop, check=True, timeout=60)
     registry = subprocess.check_output(["npm", "config", "get", "registry"], text=True, timeout=60)
-    common = {"program": "sh", "arguments": ["-c", NOW], "repository": str(shop), "runs_an_hour": 1000}
+    common = {"program": "sh", "arguments": ["-c", AGENT], "repository": str(shop), "runs_an_hour": 1000}
     common["allow_hosts"] = [urlsplit(registry.strip()).netloc]
     runners = [
         {"name": f"{name}-{place}", "queues": [f"{name}-{place}"], "check": check, "sandbox": place == "in", **common}

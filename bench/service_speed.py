@@ -13,7 +13,7 @@ import benchmark
 import report
 from postroom.sandbox import bubblewrap, machine_tools, services
 from processes import client, serve
-from sandbox_speed import NOW, time_check
+from sandbox_speed import AGENT, NOW, time_check
 
 QUERIES = {
     "postgresql": "psql -h 127.0.0.1 -U postgres -c 'select 1'",
@@ -40,7 +40,8 @@ def configure(folder: Path) -> None:
     (shop := folder / "shop").mkdir()
     script = "git init -q; git -c user.name=dev -c user.email=dev@shop commit -qm First --allow-empty"
     subprocess.run(["sh", "-ec", script], cwd=shop, check=True, timeout=60)
-    common = {"program": "sh", "arguments": ["-c", NOW], "repository": str(shop), "runs_an_hour": 1000, "sandbox": True}
+    common = {"program": "sh", "arguments": ["-c", AGENT], "repository": str(shop)}
+    common |= {"runs_an_hour": 1000, "sandbox": True}
     checks = {name: {"command": f"{query} && {NOW}", "services": [name]} for name, query in QUERIES.items()}
     checks["none"] = {"command": NOW}
     runners = [{"name": name, "queues": [name], "checks": [check], **common} for name, check in checks.items()]

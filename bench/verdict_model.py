@@ -1,7 +1,4 @@
-"""Let a scripted agent misbehave at random, and compare all that Postroom says about it with a fresh clone.
-
-To test another release, put its `src` on the PYTHONPATH.
-"""
+"""Let a scripted agent misbehave at random, and compare all that Postroom says about it with a fresh clone."""
 
 import argparse
 import os

@@ -101,7 +101,7 @@ def measure(data: Path, hosted, *, sandbox: bool, check_s: float) -> list[Measur
     setups: list[str] = []
     with serve_web(lambda request: setups.append(request.path) or Reply(200, b"")) as url:
         runner = {"setup": f"curl -s --noproxy 127.0.0.1 {url}$PWD && sh install.sh", "check": CHECK}
-        runner |= {"only": f"{CHECK} {{files}}", "clean_check": True, "evidence": True, "sandbox": sandbox}
+        runner |= {"only": f"{CHECK} {{files}}", "sandbox": sandbox}
         runner |= {"allow_hosts": [urlsplit(url).netloc], "environment": {"PIP_INDEX_URL": url}} if sandbox else {}
         runner["coverage"] = "postroom-coverage-py {coverage} {tests}"
         data.mkdir()

@@ -50,7 +50,7 @@ def review_script(text: str) -> str:
 
 
 def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, text: str) -> None:
-    """`designer` works for the tracker, with all kinds of evidence. `helper` works for the forge, with none."""
+    """`designer` works for the tracker, with all kinds of evidence. `helper` works for the forge, without a sandbox."""
     source = {"poll_interval_s": 2, "respond_to": "comments", "accounts": ["bot"], "trusted_authors": ["*"]}
     source |= dict.fromkeys(("poll", "require_label", "publish", "replies", "wait_for_blockers"), True)
     forge = {"name": "forge", "provider": hosted.kind, "url": hosted.url, "token": "env:FORGE", "queue": "issues"}
@@ -65,7 +65,7 @@ def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, te
     node = subprocess.check_output(["node", "-p", "parseInt(process.versions.node)"], text=True, timeout=60).strip()
     runner = {"program": "sh", "repository": str(clone), "base": "origin/main", "publish_to": "forge"}
     designer = {"name": "designer", "queues": ["designs"], "arguments": ["-c", design], "unchecked": ["*.css"]}
-    designer |= dict.fromkeys(("sandbox", "clean_check", "check_merge", "evidence", "reuse_workspace"), True)
+    designer |= dict.fromkeys(("sandbox", "check_merge", "reuse_workspace"), True)
     check = {"name": "tests", "setup": "true", "command": "sh check.sh {report}", "only": "node {files} {report}"}
     designer["checks"] = [check | {"tools": {"node": node}}]
     designer |= {"reviewer": "sh", "reviewer_arguments": ["-c", review_script(text)], "review_budget_usd": 5}

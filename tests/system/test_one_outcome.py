@@ -119,7 +119,7 @@ def test_an_agent_in_a_terminal(shop, row):
 @on_sqlite
 async def test_a_runner(rig, row):
     commit_base(rig.shop, row)
-    await rig.configure(f"{row.change}; propose complete result Done", check=row.check, check_rounds=2, evidence=True)
+    await rig.configure(f"{row.change}; propose complete result Done", check=row.check, check_rounds=2)
     todo, run = await rig.finish()
     if row.check == "pytset":  # a runner looks for the program before its agent starts
         assert (run.outcome, run.rounds) == ("released", 0)

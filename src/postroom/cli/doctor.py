@@ -214,13 +214,8 @@ def sandbox() -> Iterator[Finding]:
             yield _judge_preview(runner)
     newer = {"sandbox", "wrapper", "reuse_workspace"}
     if older := ", ".join(runner.name for runner in runners if not newer & runner.model_fields_set):
-        offer = (
-            "`postroom init --update` in the repository offers a sandbox, a proved check, evidence and warm workspaces"
-        )
+        offer = "`postroom init --update` in the repository offers a sandbox, a proved check and warm workspaces"
         yield Finding("sandbox", True, f"optional for {older}: {offer}")
-    if in_place := ", ".join(runner.name for runner in runners if "clean_check" not in runner.model_fields_set):
-        advice = "`clean_check = true`, so that nothing in the agent's folder can make a check pass"
-        yield Finding("checks", True, f"recommended for {in_place}: {advice}; `postroom init --update` offers it")
 
 
 def limits() -> Iterator[Finding]:
@@ -256,10 +251,10 @@ def _judge_preview(runner: "Runner") -> Finding:
     from postroom.checking.verify.preview.camera import find_obstacle
     from postroom.unattended.onboarding.startup import find_browser_obstacle
 
-    obstacle = find_obstacle(sandbox=runner.sandbox, clean_check=runner.clean_check, variables=os.environ)
+    obstacle = find_obstacle(sandbox=runner.sandbox, variables=os.environ)
     obstacle = obstacle or find_browser_obstacle(runner, data_folder())
     fix = "postroom init --update"
-    if runner.sandbox and runner.clean_check:
+    if runner.sandbox:
         fix = "sudo apt install chromium # on Ubuntu that is a Snap, so install Google Chrome's .deb instead"
     seen = f"the browser starts; `postroom runner try {runner.name}` tries the application and its login"
     return Finding("preview", not obstacle, f"{runner.name}: {obstacle or seen}", fix)

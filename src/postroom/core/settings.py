@@ -220,17 +220,12 @@ class Runner(Table):
     """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
     ci: bool = False
     """Whether the checks get `CI=true`, so that tools such as Jest are as strict as in the project's CI."""
-    clean_check: bool = False
-    """Whether checks run in a clean checkout of the commit, instead of the agent's workspace."""
     check_merge: bool = False
-    """Whether to check a change merged with its target branch, and again when that branch moves. Needs
-    `clean_check`."""
+    """Whether to check a change merged with its target branch, and again when that branch moves."""
     pause_on_broken_base: bool = False
-    """Whether the runner pauses while much of the test suite fails or cannot run on the base. Needs `clean_check`."""
+    """Whether the runner pauses while much of the test suite fails or cannot run on the base."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
-    evidence: bool = False
-    """Whether the check also runs on the base, on the base with the new tests, and on the change with the old tests."""
     tests: list[str] = []
     """Patterns for the test files, such as `checks/*`. By default, the usual names of folders and files."""
     reviewer: str = ""
@@ -287,10 +282,6 @@ class Runner(Table):
     def _check_boundary(self) -> Self:
         if self.sandbox and self.wrapper:
             raise ValueError("sandbox and wrapper exclude each other")
-        if self.check_merge and not self.clean_check:
-            raise ValueError("check_merge needs clean_check = true")
-        if self.pause_on_broken_base and not self.clean_check:
-            raise ValueError("pause_on_broken_base needs clean_check = true")
         return self
 
     @property

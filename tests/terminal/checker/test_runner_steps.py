@@ -20,7 +20,7 @@ TAKE_OURS = f"git checkout -q --ours . 2>/dev/null; {COMMIT}"
 def steps(team, data, shop):
     """Return a function that creates a plan. A step with a script is the runner's, and the others are in `inbox`."""
 
-    def create(clone=shop, check=True, evidence=True, **steps):
+    def create(clone=shop, check=True, **steps):
         cases = [f"*'# Step {ref}'*) echo {ref} > $TURN;;" for ref in steps]
         (data / "agent").write_text(
             'task=$(cat); echo "$task" >> "$DATA/prompts"; TURN="$DATA/turn"\n'
@@ -28,12 +28,7 @@ def steps(team, data, shop):
             'export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b.c; . "$DATA/script-$(cat $TURN)"'
         )
         runner = {"name": "fixer", "queues": ["fixes"], "program": "sh", "arguments": [str(data / "agent")]}
-        runner |= {
-            "repository": str(clone),
-            "fetch": False,
-            "evidence": evidence,
-            "environment": {"DATA": str(data), "PYTHONPATH": "src"},
-        }
+        runner |= {"repository": str(clone), "fetch": False, "environment": {"DATA": str(data), "PYTHONPATH": "src"}}
         if check:
             runner["check"] = f"{sys.executable} -m unittest"
         (data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))
@@ -124,12 +119,6 @@ def test_a_rewritten_test_is_a_warning_in_the_result_of_a_plan_of_runners(team, 
     [warning] = result["warnings"]
     assert warning.startswith("rate: Work of tax by fixer")
     assert "its version of test_tax fails" in warning
-
-
-def test_a_runner_without_evidence_gives_its_plan_a_result_too(team, steps):
-    plan, _, fee = steps(evidence=False, tax=([], feature("tax")), fee=(["tax"], feature("fee")))
-    finished(team, fee)
-    assert result_of(team, plan)["text"].startswith("Tested: ")
 
 
 def test_a_follow_up_replaces_the_work_of_its_step(team, steps):

@@ -162,7 +162,6 @@ def test_a_report_is_adopted_and_old_failures_are_named(update):
     found = TrialOutcome(verdict="proved", recipe=finding(check="mine {report}"), results=[result])
     outcome, _, runner = update(found)
     assert runner["check"] == "mine {report}"
-    assert runner["clean_check"]
     rows = summary.describe_checks(outcome, Recipe([]))
     assert ("check", "✓ passes apart from old failures, and fails on broken code") in rows
     assert ("", "already failing on the base, as pull requests will say: test_printer") in rows

@@ -15,7 +15,7 @@ from unattended.runners.repositories import sh
 from unattended.runners.rig import make_repository
 from unattended.runners.support import configure, create, run_command, wait_for_end
 
-PAUSING = {"clean_check": True, "pause_on_broken_base": True}
+PAUSING = {"pause_on_broken_base": True}
 
 
 def add_suite(rig):
@@ -104,7 +104,7 @@ async def test_a_change_that_breaks_a_working_base_pauses_nothing(rig):
 @on_sqlite
 async def test_a_working_base_is_checked_once_for_all_runs(rig):
     check = 'test -e work || echo base >> "$RIG/checked"'
-    await rig.configure("touch work", check=check, evidence=True, **PAUSING)
+    await rig.configure("touch work", check=check, **PAUSING)
     await rig.finish()
     await rig.finish()
     assert (rig.folder / "checked").read_text() == "base\n"
@@ -160,7 +160,7 @@ async def test_a_failing_service_pauses_until_the_recipe_is_repaired(rig):
 async def test_the_pause_outlasts_a_killed_daemon_and_ends_by_itself(tmp_path):
     data = tmp_path / "data"
     shop = make_repository(tmp_path / "shop")
-    settings = "setup = 'cat lock'\ncheck = 'true'\nclean_check = true\npause_on_broken_base = true"
+    settings = "setup = 'cat lock'\ncheck = 'true'\npause_on_broken_base = true"
     configure(data, shop, "echo $POSTROOM_RUN > lock", settings)
     async with asyncio.timeout(PATIENCE_S):
         with serve(data):

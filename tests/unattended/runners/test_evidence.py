@@ -22,7 +22,7 @@ def begin(rig):
         sh(rig.shop, f"test -e cart.py || {{ commit cart.py 'total = 1'; commit test_old.py '{old_test}'; }}")
         tests = f"for test in test_*.py; do {sys.executable} -S $test || exit; done"
         check = f'echo >> $RIG/checked; test -z "$(git status --porcelain)" && {check} && {tests}'
-        await rig.configure(script, evidence=True, check=check, **settings)
+        await rig.configure(script, check=check, **settings)
         return await rig.finish()
 
     return run
@@ -38,10 +38,10 @@ def count(rig, name):
 
 @on_sqlite
 async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig, begin):
-    _, run = await begin(FIX + NEW_TEST, setup="echo >> $RIG/setups")
+    _, run = await begin(FIX + NEW_TEST)
     new = ["test_new.py"]
     assert kinds(run) == {
-        "setup_reused": [],
+        "clean_checkout": [],
         "check_passes": [],
         "base_passes": [],
         "fails_without_fix": new,
@@ -50,9 +50,9 @@ async def test_a_new_test_fails_without_the_fix_and_the_base_is_checked_once(rig
     }
     assert 'File "test_new.py"' in run.evidence[3].output
     assert run.evidence[3].level == "note"  # an exit code does not show which test has failed
-    assert (run.rounds, count(rig, "checked"), count(rig, "setups")) == (1, 3, 1)
+    assert (run.rounds, count(rig, "checked")) == (1, 3)
     assert (sh(rig.shop, f"git show {run.branch}:cart.py"), run.other_branches, run.warnings) == ("total = 2", [], [])
-    _, run = await begin(FIX + NEW_TEST + "echo '# more' | tee -a test_old.py", setup="echo >> $RIG/setups")
+    _, run = await begin(FIX + NEW_TEST + "echo '# more' | tee -a test_old.py")
     assert ("old_tests_pass" in kinds(run), count(rig, "checked")) == (True, 6)
 
 
@@ -82,7 +82,7 @@ async def test_a_red_base_gets_one_more_turn_and_no_further_attempt(rig, begin):
     assert (todo["reason"], run.rounds, list(kinds(run))) == (
         "refused",
         2,
-        ["check_fails", "base_fails", "no_tests", "not_examined"],
+        ["clean_checkout", "check_fails", "base_fails", "no_tests", "not_examined"],
     )
     assert ("also fails on the base" in rig.prompts[1], "Not from my change" in todo["note"]) == (True, True)
 
@@ -90,7 +90,7 @@ async def test_a_red_base_gets_one_more_turn_and_no_further_attempt(rig, begin):
 @on_sqlite
 async def test_a_check_that_failed_and_then_passed_is_named(begin):
     _, run = await begin(FIX, check='test "$(wc -c < $RIG/checked)" != 1')
-    assert (run.outcome, list(kinds(run))[:3]) == ("done", ["check_passes", "base_passes", "flaky"])
+    assert (run.outcome, list(kinds(run))[1:4]) == ("done", ["check_passes", "base_passes", "flaky"])
 
 
 @on_sqlite
@@ -135,7 +135,7 @@ async def test_a_reviewers_remarks_go_to_the_author_once_and_its_edits_are_undon
 async def test_a_changed_expectation_that_the_result_explains_costs_no_turn(rig):
     sh(rig.shop, "commit rate 16; mkdir tests; commit tests/rate.sh 'grep 16 rate'")
     script = "echo 19 > rate; echo 'grep 19 rate' > tests/rate.sh; echo rate.sh expected the old rate."
-    await rig.configure(script, check="sh tests/rate.sh", evidence=True)
+    await rig.configure(script, check="sh tests/rate.sh")
     _, run = await rig.finish()
     assert "old_tests_fail" in [finding.kind for finding in run.evidence]
     assert run.rounds == 1

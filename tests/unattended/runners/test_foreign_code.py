@@ -39,9 +39,7 @@ async def probe(rig, title, **todo):
 
 
 @on_sqlite
-@pytest.mark.parametrize(
-    "isolation", [{"sandbox": True, "clean_check": True}, {"wrapper": WRAPPER}], ids=["sandbox", "wrapper"]
-)
+@pytest.mark.parametrize("isolation", [{"sandbox": True}, {"wrapper": WRAPPER}], ids=["sandbox", "wrapper"])
 async def test_a_fork_gets_no_secrets_and_a_home_of_its_own(rig, isolation):
     require("git-crypt")
     sh(rig.shop, "git-crypt init; commit .gitattributes 'vault filter=git-crypt'; commit vault plain; commit fix")

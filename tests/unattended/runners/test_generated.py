@@ -19,14 +19,14 @@ async def test_only_what_the_agent_wrote_or_staged_is_saved(rig):
     sh(rig.folder, "git init -q lib; cd lib; commit code")
     sh(rig.shop, "git submodule add ../lib; commit lock; commit stale")
     await rig.configure(
-        "if test -e coverage; then touch second; else echo mine > out/edited; git add out/staged; fi; test -e out/o",
+        "if test -s out/edited; then touch second; else echo mine > out/edited; git add out/staged; fi; test -e out/o",
         setup="echo new > lock; rm stale; mkdir out; git init -q dep; touch out/edited out/staged out/o lib/o dep/o",
         check="echo x | tee -a coverage lock; test -e second",
     )
     todo, run = await rig.finish()
     assert sh(rig.shop, f"git diff --name-only main {run.branch}").split() == ["out/edited", "out/staged", "second"]
     assert (todo["state"], run.rounds, branches(rig)) == ("done", 2, [run.branch])
-    assert "coverage" in run.warnings[-1]
+    assert "Changes by setup to unignored files are not saved" in run.warnings[0]
 
 
 @on_sqlite

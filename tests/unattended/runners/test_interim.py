@@ -20,7 +20,6 @@ pytestmark = on_sqlite
 
 VERIFY = '"$PYTHON" -m postroom runner verify'
 WEAK_FIX = "echo 'total = 2' > cart.py; echo pass > test_new.py"
-CLEAN = {"clean_check": True, "evidence": True}
 NOTE_TREE = "git rev-parse HEAD^{tree} >> $RIG/trees"
 
 
@@ -33,7 +32,7 @@ def checked_trees(rig):
 
 
 async def test_a_finding_that_was_seen_costs_no_turn_and_no_tree_is_checked_twice(rig):
-    await rig.configure(f"{WEAK_FIX}; git add cart.py; hold; git status --short", check=NOTE_TREE, **CLEAN)
+    await rig.configure(f"{WEAK_FIX}; git add cart.py; hold; git status --short", check=NOTE_TREE)
     id = await rig.create()
     async with await rig.held() as agent:
         report = await ask(agent)
@@ -53,7 +52,7 @@ async def test_a_finding_that_was_seen_costs_no_turn_and_no_tree_is_checked_twic
 
 
 async def test_a_failure_on_the_base_that_was_seen_costs_no_turn(rig):
-    await rig.configure(f"touch cart.py; {VERIFY}; cp $RIG/trees $RIG/before", check=f"{NOTE_TREE}; false", **CLEAN)
+    await rig.configure(f"touch cart.py; {VERIFY}; cp $RIG/trees $RIG/before", check=f"{NOTE_TREE}; false")
     _, run = await rig.finish()
     assert run.rounds == 1
     assert run.outcome == "failed"
@@ -64,7 +63,7 @@ async def test_the_agent_learns_whether_the_findings_of_a_red_linter_are_its_own
     sh(rig.shop, "commit cart.py 'import os'")
     check = f"{sys.executable} -m ruff check --isolated --no-cache --select F"
     script = f"echo 'import re' > tax.py; {VERIFY} > $RIG/new; echo pass > tax.py; {VERIFY} > $RIG/old"
-    await rig.configure(script, check=check, check_rounds=1, **CLEAN)
+    await rig.configure(script, check=check, check_rounds=1)
     await rig.finish()
     assert "call `verify` before `complete`" in rig.prompts[0]
     with_new_finding = (rig.folder / "new").read_text()
@@ -77,7 +76,7 @@ async def test_the_agent_learns_whether_the_findings_of_a_red_linter_are_its_own
 async def test_a_long_check_outlasts_a_call_but_not_the_turn(rig, monkeypatch, asks_again):
     monkeypatch.setattr(verifying, "WAIT_S", 0.3)
     check = "if mkdir $RIG/first; then until test -e $RIG/go; do sleep 0.05; done; fi"
-    await rig.configure(f"{WEAK_FIX}; test -e $RIG/first || hold", check=check, **CLEAN)
+    await rig.configure(f"{WEAK_FIX}; test -e $RIG/first || hold", check=check)
     id = await rig.create()
     async with await rig.held() as agent:
         assert (await ask(agent))["state"] == "running"
@@ -109,7 +108,7 @@ async def test_the_bridge_repeats_a_call_for_as_long_as_its_program_waits(rig, m
     call = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "verify"}})
     client = f"echo '{call}'; until test -s $RIG/answer; do sleep 0.05; done"
     bridge = f'POSTROOM_TOOL_REPEAT_S={repeat_s} "$PYTHON" -m postroom mcp'
-    await rig.configure(f"touch cart.py; ({client}) | {bridge} > $RIG/answer", check="true", **CLEAN)
+    await rig.configure(f"touch cart.py; ({client}) | {bridge} > $RIG/answer", check="true")
     await rig.finish()
     [content] = json.loads((rig.folder / "answer").read_text())["result"]["content"]
     assert answer in content["text"]
@@ -136,7 +135,7 @@ async def test_the_checked_files_are_those_that_a_save_takes(rig):
     )
     script = "rm -r folder file; ln -s file folder; mkdir file; "
     script += "printf 'a\\r\\n' > 'file/grö ße.txt'; touch junk run; chmod +x run"
-    await rig.configure(f"{script}; hold", check="true", clean_check=True)
+    await rig.configure(f"{script}; hold", check="true")
     id = await rig.create()
     async with await rig.held() as agent:
         report = await ask(agent)

@@ -1,7 +1,5 @@
 """Checks and setups lose no file of the project, the agent or a person."""
 
-import pytest
-
 from engines import on_sqlite
 from unattended.runners.repositories import files, sh
 
@@ -13,12 +11,11 @@ def report(*names):
     return f"<testsuite>{cases}</testsuite>"
 
 
-@pytest.mark.parametrize("clean_check", [False, True])
-async def test_a_fixture_among_the_reports_is_neither_deleted_nor_counted(rig, clean_check):
+async def test_a_fixture_among_the_reports_is_neither_deleted_nor_counted(rig):
     fixture = "target/surefire-reports/TEST-fixture.xml"
     (rig.shop / "mvnw").write_text(f"echo '{report('total')}' > target/surefire-reports/TEST-Cart.xml")
     sh(rig.shop, f"git add mvnw; mkdir -p target/surefire-reports; commit {fixture} '{report('one', 'two')}'")
-    await rig.configure("touch fix", check=f"sh mvnw test && test -e {fixture}", clean_check=clean_check)
+    await rig.configure("touch fix", check=f"sh mvnw test && test -e {fixture}")
     _, run = await rig.finish()
     assert files(rig.shop, run.commit) == {"fix", "mvnw", fixture}
     assert [finding.number for finding in run.evidence if finding.kind == "check_passes"] == [1]
@@ -37,21 +34,10 @@ async def test_tests_that_gradle_has_run_for_the_agent_run_again_for_the_check(r
 async def test_a_formatter_does_not_overwrite_an_edit_made_during_the_check(rig):
     edit_meanwhile = 'echo newer > "$(cat $RIG/workspace)/cart"'
     check = f"if grep -q draft cart; then {edit_meanwhile}; sed -i s/draft/formatted/ cart tax; fi"
-    await rig.configure("pwd > $RIG/workspace; echo draft | tee cart tax", check=check, clean_check=True)
+    await rig.configure("pwd > $RIG/workspace; echo draft | tee cart tax", check=check)
     _, run = await rig.finish()
     assert sh(rig.shop, f"git show {run.commit}:cart") == "newer"
     assert sh(rig.shop, f"git show {run.commit}:tax") == "formatted"
-
-
-async def test_a_check_that_needs_ignored_files_passes_where_setup_cannot_be_repeated(rig):
-    sh(rig.shop, "commit .gitignore out")
-    await rig.configure("touch requirements.txt out/notes", setup="mkdir out", check="cat out/notes", evidence=True)
-    _, run = await rig.finish()
-    assert run.outcome == "done"
-    assert run.rounds == 1
-    kinds = {finding.kind for finding in run.evidence}
-    assert {"check_passes", "clean_checkout_fails", "ignored_files"} <= kinds
-    assert "clean_checkout" not in kinds
 
 
 async def test_the_files_of_an_outdated_setup_do_not_make_a_check_pass(rig):
@@ -70,11 +56,11 @@ async def test_a_replaced_workspace_keeps_the_ignored_files(rig):
     settings = {"setup": "mkdir out && cp requirements.txt out", "reuse_workspace": True}
     await rig.configure("mkdir lib; echo mine | tee lib/notes out/notes; echo new > requirements.txt", **settings)
     await rig.finish(await rig.create(subject="cart"))
-    await rig.configure("echo newer > requirements.txt", check="cat lib/notes out/*", **settings)
+    await rig.configure("", **settings)
     _, run = await rig.finish(await rig.create(subject="cart"))
     assert "starting again in a new workspace" in await rig.runners.read_log(run.id)
     assert run.outcome == "done"
-    assert run.check_output.split() == ["mine", "mine", "newer"]
+    assert sh(run.workspace, "cat lib/notes out/*").split() == ["mine", "mine", "new"]
     assert not list(rig.folder.glob("worktrees/*/*.kept-*"))
 
 

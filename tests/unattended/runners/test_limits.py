@@ -28,7 +28,7 @@ async def test_a_greedy_turn_fails_with_its_work_saved_and_another_run_goes_on(r
 @pytest.mark.parametrize("on_base", ["true", "false", CROWD])
 async def test_the_base_never_excuses_a_check_over_its_limit(rig, on_base):
     check = f"if test -e fix; then {CROWD}; else {on_base}; fi"
-    await rig.configure("touch fix", check=check, process_limit=20, clean_check=True, evidence=True, check_rounds=2)
+    await rig.configure("touch fix", check=check, process_limit=20, check_rounds=2)
     _, run = await rig.finish()
     assert run.outcome == "failed"
     for text in (run.note, rig.prompts[1]):
@@ -42,7 +42,7 @@ async def test_the_base_never_excuses_a_check_over_its_limit(rig, on_base):
 @pytest.mark.parametrize("step", ["setup", "check"])
 async def test_a_limit_that_is_too_low_for_the_base_pauses_the_runner_until_it_is_raised(rig, step):
     command = f'for n in $(seq 40); do sleep 600 & done; test -e "{rig.folder}/raised" || wait'
-    settings = {"check": "true", step: command, "clean_check": True, "pause_on_broken_base": True}
+    settings = {"check": "true", step: command, "pause_on_broken_base": True}
     await rig.configure("touch fix", process_limit=20, **settings)
     todo, run = await rig.finish()
     assert run.outcome == "released"

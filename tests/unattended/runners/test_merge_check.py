@@ -3,7 +3,6 @@
 import pytest
 
 from engines import on_sqlite
-from postroom.core.settings import Runner
 from unattended.runners.repositories import sh
 
 CALLS_EXIST = 'for call in calls/*; do grep -qxf "$call" functions || exit 1; done'
@@ -16,7 +15,7 @@ def work(rig):
 
     async def run(first, *, meanwhile, second="true", check=CALLS_EXIST):
         script = f'case "$task" in *"Your work is saved"*) {second};; *) {first}; hold;; esac'
-        await rig.configure(script, check=check, clean_check=True, check_merge=True, evidence=True, check_rounds=1)
+        await rig.configure(script, check=check, check_merge=True, check_rounds=1)
         todo_id = await rig.create()
         await rig.held()
         sh(rig.shop, meanwhile)
@@ -73,13 +72,8 @@ async def test_a_failure_of_the_work_or_of_the_base_alone_merges_nothing(rig, wo
 async def test_the_work_of_an_earlier_attempt_gets_the_base_too(rig):
     script = """test -e notes || { echo a > notes; exit 1; }
     if grep '<<<' notes; then echo ab > notes; fi"""
-    await rig.configure(script, check="true", clean_check=True, check_merge=True)
+    await rig.configure(script, check="true", check_merge=True)
     await rig.finish(await rig.create(subject="notes", max_attempts=1))
     sh(rig.shop, "commit notes b")
     _, run = await rig.finish(await rig.create(subject="notes"))
     assert sh(rig.shop, f"git show {run.commit}:notes") == "ab"
-
-
-def test_the_setting_needs_a_clean_checkout():
-    with pytest.raises(ValueError, match="check_merge needs clean_check = true"):
-        Runner(name="fixer", queues=["fixes"], program="sh", repository=".", check_merge=True)

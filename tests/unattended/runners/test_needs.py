@@ -14,7 +14,7 @@ from unattended.runners.support import git
 async def test_a_check_that_misses_a_database_names_the_service(rig):
     require("bwrap")
     psql = 'psql: error: connection to server at "127.0.0.1", port 5432 failed: Connection refused'
-    await rig.configure("touch a", sandbox=True, evidence=True, check=f"echo '{psql}'; seq 9999; false")
+    await rig.configure("touch a", sandbox=True, check=f"echo '{psql}'; seq 9999; false")
     _, run = await rig.finish()
     [failure] = [each for each in run.evidence if each.kind == "check_fails"]
     for text in (run.note, failure.output, " ".join(run.warnings)):
@@ -44,17 +44,16 @@ async def test_a_service_that_also_dies_on_the_base_uses_no_attempt_and_loses_no
     assert run.note.startswith("the service redis on port 6379 has ended")
     assert "bye bye" in run.note
     assert "work" in git(rig.shop, "ls-tree", run.branch)
-    assert not list(rig.folder.glob("results/*"))
+    assert not [file for file in rig.folder.glob("results/*") if file.suffix != ".lock"]
 
 
 @on_sqlite
-@pytest.mark.parametrize("clean_check", [False, True])
-async def test_a_service_that_the_change_breaks_fails_the_check_and_the_agent_can_repair_it(rig, clean_check):
+async def test_a_service_that_the_change_breaks_fails_the_check_and_the_agent_can_repair_it(rig):
     require("bwrap")
     require("redis-server")
     sh(rig.shop, "commit mock 'exec redis-server --bind 127.0.0.1 --port 8123 --dir /tmp'")
     checks = [{"command": "true", "services": [{"command": "sh mock", "port": 8123}]}]
-    settings = {"sandbox": True, "clean_check": clean_check, "check_rounds": 1, "checks": checks}
+    settings = {"sandbox": True, "check_rounds": 1, "checks": checks}
     await rig.configure("echo 'echo syntax error; exit 1' > mock", **settings)
     _, run = await rig.finish(await rig.create(subject="cart", max_attempts=1))
     assert run.outcome == "failed"
@@ -89,14 +88,13 @@ async def test_the_agent_hears_of_a_failed_prepare_and_keeps_its_own_variables(r
 
 
 @on_sqlite
-@pytest.mark.parametrize("clean_check", [False, True])
-async def test_files_of_prepare_are_saved_only_if_the_agent_edits_them(rig, clean_check):
+async def test_files_of_prepare_are_saved_only_if_the_agent_edits_them(rig):
     require("bwrap")
     require("redis-server")
     prepare = "echo made > left; echo made > again; test -e edited || echo made > edited"
     check = {"prepare": prepare, "command": "true", "services": ["redis"]}
     script = 'echo mine | tee edited again; echo "$POSTROOM_GATE" > work'
-    await rig.configure(script, sandbox=True, clean_check=clean_check, checks=[check])
+    await rig.configure(script, sandbox=True, checks=[check])
     _, run = await rig.finish()
     saved = git(rig.shop, "ls-tree", "--name-only", run.branch).split()
     assert (run.outcome, saved) == ("done", ["again", "edited", "work"])
@@ -125,7 +123,7 @@ async def test_two_runs_with_clashing_migrations_and_all_their_trees_see_only_th
         touch ~/$name; until test -e ~/column_a -a -e ~/column_b; do sleep 0.05; done
         echo "psql -c 'select $name from cart'" > tests/test_cart.sh; sh tests/test_cart.sh
         test $(psql -Atc 'select count(*) from seen') = 1"""
-    await rig.configure(script, sandbox=True, at_once=2, evidence=True, clean_check=True, checks=[check])
+    await rig.configure(script, sandbox=True, at_once=2, checks=[check])
     ids = [await rig.create(f"Add {each}") for each in ("column_a", "column_b")]
     for id in ids:
         _, run = await rig.finish(id)
@@ -142,7 +140,7 @@ async def test_all_steps_get_the_version_and_a_newer_one_repeats_setup(rig, tmp_
     home = tmp_path_factory.mktemp("home")
     check = {"setup": "echo setup $(npm)", "prepare": "echo prepare $(node)", "command": "echo check $(node)"}
     settings = {"checks": [check | {"tools": {"node": "97"}}], "environment": {"NVM_DIR": f"{home}/.nvm"}}
-    await rig.configure("echo turn $(node)", sandbox=sandbox, clean_check=True, reuse_workspace=True, **settings)
+    await rig.configure("echo turn $(node)", sandbox=sandbox, reuse_workspace=True, **settings)
     for version in ("97.1.0", "97.2.0"):
         install_node(home, version)
         _, run = await rig.finish(await rig.create(subject="cart"))

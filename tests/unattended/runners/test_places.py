@@ -30,7 +30,7 @@ def settings(settings, data):
 async def test_agent_and_check_have_ordinary_paths_that_count_towards_the_disk_limit(rig, data, tmp_path):
     require("bwrap")
     shop = make_repository(tmp_path).rename(tmp_path / ".shop")
-    settings = {"sandbox": True, "clean_check": True, "reuse_workspace": True}
+    settings = {"sandbox": True, "reuse_workspace": True}
     program = {"program": "sh", "arguments": ["-c", f"{ORDINARY} && touch a"]}
     await rig.configure(repository=str(shop), check=ORDINARY, **program, **settings)
     _, run = await rig.finish()

@@ -108,14 +108,14 @@ async def test_the_report_names_the_checks_of_ci_that_do_not_run(rig):
 @on_sqlite
 @pytest.mark.matrix
 @pytest.mark.parametrize(
-    ("install", "clean_check"),
+    "install",
     [
-        ("uv venv --seed && uv pip install -e . && uv pip install .", True),
-        ("uv venv --allow-existing && uv build --wheel && uv pip install --reinstall dist/*.whl", False),
+        "uv venv --seed && uv pip install -e . && uv pip install .",
+        "uv venv --allow-existing && uv build --wheel && uv pip install --reinstall dist/*.whl",
     ],
     ids=["twice", "as a wheel, without pip"],
 )
-async def test_the_agent_runs_its_new_code_and_the_check_gets_what_ci_installs(rig, install, clean_check):
+async def test_the_agent_runs_its_new_code_and_the_check_gets_what_ci_installs(rig, install):
     manifest = """
         [project]
         name = "shop"
@@ -131,7 +131,7 @@ async def test_the_agent_runs_its_new_code_and_the_check_gets_what_ci_installs(r
     check = "python -c 'import shop; print(shop.__file__)' | grep site-packages && shop | grep 22"
     script = "echo 'def main(): print(22)' > src/shop/__init__.py; shop > seen"
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
-    await rig.configure(script, setup=install, check=check, clean_check=clean_check, environment={"PATH": path})
+    await rig.configure(script, setup=install, check=check, environment={"PATH": path})
     _, run = await rig.finish()
     assert run.outcome == "done", run.note
     assert git(rig.shop, "show", f"{run.branch}:seen") == "22"

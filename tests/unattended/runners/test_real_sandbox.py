@@ -184,7 +184,7 @@ async def test_an_agent_waits_for_its_report_and_knows_its_base_and_its_owner(si
     site.home.run("git branch --move master")
     steps = [site.shell("echo full > cart"), ("verify", {}), COMPLETE, "It is fixed."]
     play(site, steps, {0: "Use a mutex"})
-    async with site.serving(check="test ! -e cart || sleep 65", clean_check=True):
+    async with site.serving(check="test ! -e cart || sleep 65"):
         todo, run = await site.work()
     assert todo["state"] == "done"
     assert site.errors(run) == []

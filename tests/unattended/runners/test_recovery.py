@@ -8,7 +8,7 @@ from engines import on_sqlite
 from postroom.unattended.runners.job import Job
 from postroom.unattended.runners.supervision.steps import Steps
 from processes import serve, until
-from unattended.runners.repositories import files, sh
+from unattended.runners.repositories import files
 from unattended.runners.rig import make_repository
 from unattended.runners.support import configure, create, find_processes, git, kill_supervisor, wait_for_end
 
@@ -66,6 +66,7 @@ async def test_an_unexpected_error_ends_the_run_and_keeps_its_work(rig, monkeypa
 def test_a_job_from_release_0_4_keeps_its_check(tmp_path):
     flat = dict.fromkeys(("id", "title", "agent", "data", "repository", "workspace", "branch", "base"), "x")
     flat |= {"lease_s": 1, "position": 2, "setup": "", "check": "make", "directory": "", "written": ["setup", "name"]}
+    flat |= {"clean_check": False, "evidence": False}
     (tmp_path / "job").write_text(json.dumps(flat))
     job = Job.read(tmp_path / "job")
     assert (job.config.commands, job.slot.position) == ({"setup": "", "check": "make"}, 2)
@@ -100,16 +101,3 @@ async def test_a_supervisor_killed_during_the_check_saves_none_of_its_files(rig)
     _, run = await kill_when_held(rig)
     assert files(rig.shop, run.branch) == {"fix"}
     assert git(rig.shop, "branch", "--list", "postroom/*") == run.branch
-
-
-@on_sqlite
-@pytest.mark.journey
-async def test_after_a_death_during_setup_the_next_check_repeats_setup(rig):
-    """Only the killed setup has read the source. The second one finds its result up to date."""
-    build = f"test built -nt source || cp source built; test -e $RIG/token || {{ {HANG}; }}"
-    sh(rig.shop, f"commit source true; commit .gitignore built; commit build '{build}'")
-    await rig.configure("echo false > source", setup="sh build", check="sh built", reuse_workspace=True, check_rounds=1)
-    _, killed = await kill_when_held(rig, subject="cart", max_attempts=1)
-    assert sh(killed.workspace, "cat built") == "true"
-    _, run = await rig.finish(await rig.create(subject="cart"))
-    assert run.check_exit_code == 1

@@ -15,7 +15,7 @@ FINDS_NOTHING = "echo NO REMARKS"
 
 async def configure(rig, script, *, review=FINDS_REGRESSION, check=CHECK, **settings):
     reviewer = ["-c", f"(cat; printf '\\0') >> $RIG/reviews\n{review}"]
-    await rig.configure(script, check=check, clean_check=True, reviewer="sh", reviewer_arguments=reviewer, **settings)
+    await rig.configure(script, check=check, reviewer="sh", reviewer_arguments=reviewer, **settings)
 
 
 @pytest.fixture

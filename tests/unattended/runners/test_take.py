@@ -45,7 +45,7 @@ async def test_a_person_stops_the_agent_mends_a_failed_check_and_finishes_withou
     await seat.sees("40 100")
     await seat.enter("exit", then=QUESTION)
     await seat.finish("Fill the cart", then=QUESTION)
-    assert seat.screen.count("the cart is not full") == 3  # the command twice, and its output
+    assert "the cart is not full" in seat.screen.splitlines()
     await seat.enter("c", then=READY)
     await seat.enter("echo full > cart; exit", then=QUESTION)
     await seat.finish("")
@@ -115,21 +115,6 @@ async def test_a_session_has_the_services_and_the_keyboard_ends_only_its_foregro
     await seat.enter(r"printf '\033[c\033[6n'; exit", then=QUESTION)  # the terminal answers these as if typed
     await seat.enter("l", then="exit code 0")
     assert seat.screen.count(QUESTION) == 1
-
-
-@on_sqlite
-async def test_an_edit_that_a_person_makes_while_the_base_is_checked_is_kept(rig, seat):
-    edit_on_the_base = "test -e test_cart.py || echo idea > notes"
-    await configure(rig, f"touch test_cart.py; {STARTED} hold", check=edit_on_the_base, evidence=True)
-    id = await rig.create()
-    await rig.held()
-    await seat.take(id, then=READY)
-    await seat.enter("exit", then=QUESTION)
-    await seat.finish("Add the cart")
-    _, run = await rig.finish(id, 2)
-    backup = git(rig.shop, "branch", "--list", "*-saved-*")
-    assert run.warnings == [f"Files that changed during the checks are kept on the branch {backup}."]
-    assert git(rig.shop, "show", f"{backup}:notes") == "idea"
 
 
 @on_sqlite

@@ -1,6 +1,4 @@
-"""Whole runs with a clean check: what the agent hears, and what the reviewer reads."""
-
-import sys
+"""Whole runs: what the agent hears, and what the reviewer reads."""
 
 import pytest
 
@@ -18,13 +16,13 @@ def begin(rig):
     """Return a run, and the lines of its evidence on a pull request."""
     add_cart(rig.shop)
 
-    async def run(script, *, once=True, command=PYTEST, falls_back=False, subject=None, **settings):
+    async def run(script, *, once=True, command=PYTEST, **settings):
         checks = [] if "check" in settings else checks_with(command)
-        settings = {"evidence": True, "clean_check": True, "check_rounds": 2, "checks": checks} | settings
+        settings = {"check_rounds": 2, "checks": checks} | settings
         await rig.configure('case "$task" in *"Your work is saved"*) exit; esac\n' * once + script, **settings)
-        _, run = await rig.finish(await rig.create(subject=subject))
+        _, run = await rig.finish()
         heading, _, *lines = evidence.block([run], commit="c", base="x").split("\n\n<details>")[0].split("\n")[2:]
-        assert heading.endswith("clean checkout") == (settings["clean_check"] or falls_back), run.note
+        assert heading.endswith("clean checkout"), run.note
         return run, [each.removeprefix("- ") for each in lines]
 
     return run
@@ -49,94 +47,13 @@ async def test_an_ignored_file_cannot_make_the_check_pass(rig, begin):
     assert (run.outcome, lines[0]) == ("failed", "❌ `tests`: `test_cart.py` fails; the check passes on `main`")
     assert "No module named 'lib'" in rig.prompts[1]
     assert "ignores these files of yours, so they are not there: lib/money.py" in rig.prompts[1]
-    run, lines = await begin(script, clean_check=False, command=f"mkdir -p out; touch out/log; {PYTEST}")
-    warning = "The check ran with ignored files of the agent, which a fresh clone would not have"
-    assert f"⚠️ {warning} (`lib/money.py`)" in lines
 
 
-@pytest.mark.parametrize("clean_check", [True, False])
-async def test_the_agent_hears_that_its_manifest_breaks_setup(rig, begin, clean_check):
+async def test_the_agent_hears_that_its_manifest_breaks_setup(rig, begin):
     sh(rig.shop, "commit package.json 1; commit package-lock.json 1")
-    run, lines = await begin(
-        "echo 2 > package.json", setup="cmp package.json package-lock.json", clean_check=clean_check, falls_back=True
-    )
+    run, lines = await begin("echo 2 > package.json", setup="cmp package.json package-lock.json")
     assert "setup `cmp package.json package-lock.json` failed (exit code 1)\npackage.json" in rig.prompts[1]
     assert (run.outcome, lines[0].startswith("❌ `tests` did not start: ")) == ("failed", True)
-
-
-@pytest.mark.parametrize(
-    "first",
-    [
-        "mkdir out",
-        "git remote add upstream ../upstream && mkdir -p out",
-        pytest.param(f"{sys.executable} -m uv venv --offline --python {sys.executable} out", marks=pytest.mark.matrix),
-    ],
-    ids=["folder", "remote", "environment"],
-)
-async def test_a_setup_that_cannot_be_repeated_follows_a_manifest(rig, begin, first):
-    sh(rig.shop, "commit requirements.txt six==old")
-    script = "echo six==new > requirements.txt; mkdir lib; touch lib/notes\n"
-    script += add_test("test_installed", 'assert "new" in open("out/requirements.txt").read()')
-    run, lines = await begin(
-        script, setup=f"{first} && cp requirements.txt out", clean_check=False, reuse_workspace=True, falls_back=True
-    )
-    assert (run.outcome, run.rounds) == ("done", 1), run.note
-    assert lines[:2] == ["✅ `tests`: 2 tests pass", "✅ `test_installed` fails without the fix"]
-    assert "lib/notes" not in str(lines)
-    assert ((await rig.runners.read_log(run.id)).count("trying again"), run.warnings) == (1, [])
-    assert sh(run.workspace, "ls lib; cat requirements.txt; git status --short") == "notes\nsix==new"
-
-
-async def test_a_formatter_is_heard_where_setup_cannot_be_repeated(rig, begin):
-    sh(rig.shop, "commit requirements.txt old")
-    check = "echo NEW > requirements.txt"
-    run, _ = await begin(
-        "echo new > requirements.txt", setup="mkdir out", check=check, clean_check=False, falls_back=True
-    )
-    assert (run.outcome, sh(rig.shop, f"git show {run.branch}:requirements.txt")) == ("done", "NEW")
-
-
-async def test_the_agent_hears_that_its_check_has_moved_to_a_clean_checkout(rig, begin):
-    script = "echo new > requirements.txt; mkdir lib; touch lib/notes"
-    check = "test ! -e requirements.txt"
-    run, _ = await begin(script, setup="mkdir out", check=check, clean_check=False, falls_back=True)
-    assert run.outcome == "failed"
-    assert "ignores these files of yours, so they are not there: lib/notes" in rig.prompts[1]
-
-
-async def test_a_base_that_only_fails_in_another_place_excuses_nothing(rig, begin):
-    """The branch's manifest makes setup run again for the base alone, and a clean base would lack `lib/rates`."""
-    sh(
-        rig.shop,
-        add_test("test_rates", 'assert open("lib/rates").read() and cart.total == 1') + "git commit -qam rates",
-    )
-    await rig.configure("echo new > requirements.txt")
-    await rig.finish(await rig.create(subject="cart"))
-    script = f"{FIX}mkdir -p lib; echo 19 > lib/rates"
-    run, lines = await begin(script, setup="mkdir out", clean_check=False, check_rounds=1, subject="cart")
-    assert (run.outcome, run.fails_check) == ("failed", True), lines
-    assert [each.reason for each in run.evidence if each.kind == "base_unobserved"] == ["setup failed (exit code 1)"]
-
-
-@pytest.mark.parametrize("is_base_stored", [False, True])
-async def test_a_follow_up_has_its_evidence_where_setup_cannot_be_repeated(rig, begin, is_base_stored):
-    settings = {"setup": "mkdir out", "clean_check": False}
-    if is_base_stored:
-        await begin(FIX, **settings)
-    await rig.configure("echo new > requirements.txt")
-    await rig.finish(await rig.create(subject="cart"))
-    script = FIX + add_test("test_total", "assert cart.total == 2")
-    run, lines = await begin(script, subject="cart", falls_back=True, **settings)
-    assert (run.outcome, lines[1:3]) == ("done", ["✅ `tests`: 2 tests pass", "✅ `test_total` fails without the fix"])
-    assert "setup failed" not in str(lines)
-
-
-async def test_a_check_that_needs_ignored_files_stays_in_place_if_only_the_base_fails_setup(rig, begin):
-    await rig.configure("echo new > requirements.txt")
-    await rig.finish(await rig.create(subject="cart"))
-    settings = {"setup": "mkdir out", "check": "cat lib/notes", "clean_check": False}
-    run, lines = await begin(f"{FIX}mkdir lib; touch lib/notes test_new.py", subject="cart", **settings)
-    assert (run.outcome, run.check_exit_code, "has no result on `main`" in str(lines)) == ("done", 0, True)
 
 
 async def test_old_failures_let_a_run_pass_and_a_new_one_goes_to_the_agent(rig, begin):

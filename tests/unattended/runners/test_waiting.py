@@ -12,7 +12,7 @@ from unattended.runners.repositories import sh
 
 pytestmark = on_sqlite
 
-AS_INIT_WRITES = {"clean_check": True, "evidence": True, "pause_on_broken_base": True, "reuse_workspace": True}
+AS_INIT_WRITES = {"pause_on_broken_base": True, "reuse_workspace": True}
 
 
 @pytest.fixture(autouse=True)
@@ -75,7 +75,7 @@ async def test_an_expired_failure_that_is_gone_from_the_base_excuses_nothing(rig
 
 async def test_the_base_is_sampled_only_when_the_setup_of_the_change_is_no_longer_needed(rig):
     script = FIX + add_test("test_two", "assert cart.total == 2")
-    await rig.configure(script, setup="cat cart.py", check=PYTEST, clean_check=True, evidence=True)
+    await rig.configure(script, setup="cat cart.py", check=PYTEST)
     _, run = await rig.finish()
     setups = [name for name in commands_of(rig, run) if name.startswith("setup")]
     assert len(setups) == 3  # for the agent, the change and the base

@@ -50,7 +50,7 @@ async def test_a_follow_up_skips_setup_until_it_has_to_run_again(rig):
 
     sh(rig.shop, "commit cart")
     setup = 'printf x >> "$RIG/setups"; mkdir -p node_modules; test ! -e "$RIG/broken"'
-    await rig.configure("echo x >> cart", setup=setup, check="test -d node_modules", reuse_workspace=True)
+    await rig.configure("echo x >> cart", setup=setup, reuse_workspace=True)
     assert [await count_setups(), await count_setups()] == [1, 1]
     (rig.folder / "broken").touch()
     await rig.configure("echo x >> cart", setup=f"{setup} ", reuse_workspace=True)
@@ -65,34 +65,7 @@ async def test_a_new_file_that_setup_has_not_looked_for_needs_no_new_setup(rig):
     await rig.configure("echo x >> fix.txt", setup='echo x >> "$RIG/setups"', check="true", reuse_workspace=True)
     for subject in "aabbcc":
         await rig.finish(await rig.create(subject=subject))
-    assert (rig.folder / "setups").read_text().count("x") == 3
-
-
-@on_sqlite
-@on_one_git
-async def test_a_follow_up_skips_a_setup_that_was_repeated_for_the_check(rig):
-    setup = 'printf x >> "$RIG/setups"; touch built'
-    await rig.configure("echo new > requirements.txt", setup=setup, check="test -e built", reuse_workspace=True)
-    await rig.finish(await rig.create(subject="cart"))
-    assert (rig.folder / "setups").read_text() == "xx"
-    _, run = await rig.finish(await rig.create(subject="cart"))
-    assert run.outcome == "done"
-    assert (rig.folder / "setups").read_text() == "xx"
-
-
-@on_one_git
-@pytest.mark.parametrize(
-    ("check", "is_recorded"), [("true", True), ("touch report", False), ("rm cart", False), ("echo x > key", False)]
-)
-def test_a_repeated_setup_is_not_recorded_with_the_files_of_others(shop, check, is_recorded):
-    sh(shop, "echo one > key")
-    space = workspace(shop, reuse=True, copy=["key"])
-    commit = space.prepare().commit
-    space.begin_command()
-    sh(space.folder, check)
-    space.end_command()
-    space.setups.record_repeated(SetupKey(INSTALL), commit)
-    assert space.setups.is_current(SetupKey(INSTALL)) is is_recorded
+    assert (rig.folder / "setups").read_text().count("x") == 4  # once for each subject, and once for the checks
 
 
 @on_sqlite

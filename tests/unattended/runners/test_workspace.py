@@ -1,5 +1,6 @@
 """Workspaces on the repositories that people really have."""
 
+import json
 import shlex
 import shutil
 from concurrent.futures import ThreadPoolExecutor
@@ -218,12 +219,21 @@ def test_the_agents_changes_to_copies_are_kept_beside_the_workspace(shop, reuse)
     assert (shop / "CLAUDE.md").read_text() == "mine\n"
 
 
-def test_what_a_check_of_another_commit_writes_to_a_copy_is_not_kept(shop):
+def test_what_a_review_writes_to_a_copy_is_not_kept(shop):
     sh(shop, "touch db")
     space = workspace(shop, copy=["db"])
     space.temporary_checkout.begin(space.prepare().commit)
     sh(space.folder, "echo row >> db")
     assert space.remove() == []
+
+
+def test_work_is_saved_from_a_state_file_with_a_field_of_an_earlier_release(shop):
+    space = workspace(shop)
+    space.prepare()
+    state_file = space.git_dir.with_name("state.json")
+    state_file.write_text(json.dumps(json.loads(state_file.read_text()) | {"setup_inputs": []}))
+    sh(space.folder, "touch fix")
+    assert "fix" in files(shop, space.save("Work", "fixer").commit)
 
 
 def test_copy_stays_inside_the_repository_and_the_workspace(shop, tmp_path):

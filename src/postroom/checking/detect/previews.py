@@ -76,9 +76,7 @@ def try_preview(steps: TrialSteps, recipe: Recipe) -> PreviewTrial:
 
 def falls_short(steps: TrialSteps, preview: Preview | None) -> str:
     """Return what screenshots of this project would lack, as a clause. Nothing is lacking where none can be taken."""
-    obstacle = find_obstacle(
-        sandbox=steps.isolation.has_services, clean_check=True, variables=steps.isolation.variables
-    )
+    obstacle = find_obstacle(sandbox=steps.isolation.has_services, variables=steps.isolation.variables)
     if obstacle or not steps.request.tries_preview:
         return ""
     if not preview:

@@ -29,8 +29,6 @@ class CheckedChange:
     verifier: Verifier
     """The one that has found the results. The other trees must be checked in its workspace."""
     verification: Verification
-    compare: bool = True
-    """Whether any other tree is checked."""
     doubt: Doubt = None
     _seen: Observations | None = field(default=None, init=False)
 
@@ -44,7 +42,7 @@ class CheckedChange:
 
     def _follow_plan(self, *, wants_evidence: bool) -> Assessment:
         if not self._seen:
-            facts = read_facts(self.verifier, self.change, self.verification, compare=self.compare)
+            facts = read_facts(self.verifier, self.change, self.verification)
             self._seen = Observations(replace(facts, doubt=self.doubt))
         while run := next_run(self._seen, wants_evidence=wants_evidence):
             self._seen = self._seen.after(perform(run, self.verifier, self._seen.facts))
@@ -57,12 +55,12 @@ class CheckedChange:
         return Assessment(seen, self.verifier.sanitize, is_examined=wants_evidence)
 
 
-def check_change(verifier: Verifier, change: ChangeToCheck, *, compare: bool = True) -> CheckedChange:
-    """Run the checks on a change, and measure its lines if it is to be compared."""
+def check_change(verifier: Verifier, change: ChangeToCheck) -> CheckedChange:
+    """Run the checks on a change, and measure its lines."""
     verifier.warm_caches(change.base.commit)
-    measuring = replace(verifier, instruments=instruments_for(verifier, change) if compare else {})
-    verification = measuring.verify_change(change.commit, keep_edits=False, base=change.base.commit if compare else "")
-    return CheckedChange(change, verifier, verification, compare)
+    measuring = replace(verifier, instruments=instruments_for(verifier, change))
+    verification = measuring.verify_change(change.commit, keep_edits=False, base=change.base.commit)
+    return CheckedChange(change, verifier, verification)
 
 
 def instruments_for(verifier: Verifier, change: ChangeToCheck) -> Instruments:

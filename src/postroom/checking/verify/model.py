@@ -191,21 +191,18 @@ class Verification:
         return [name for name in order if name in needed]
 
     @property
-    def has_setup_error(self) -> bool:
-        return any(result.is_setup_error for result in self.results.values())
-
-    @property
     def unmet(self) -> CheckResult | None:
         return next((result for result in self.results.values() if result.is_unmet), None)
 
 
 class VerifierWorkspace(Protocol):
-    """A workspace that has one commit checked out at a time. Its methods raise OSError."""
+    """A workspace that has one commit checked out at a time. Its methods raise OSError.
+
+    Each `checkout` removes what the checks have written.
+    """
 
     is_clean: bool
     """Whether it has nothing but what the commit, `copy` and setup have made."""
-    is_disposable: bool
-    """Whether the next `checkout` removes what the checks have written."""
     is_set_up: bool
     """Whether the last `checkout` has kept a setup that holds for its commit."""
 

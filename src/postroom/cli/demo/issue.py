@@ -26,9 +26,7 @@ def configure_runner(stage: Stage) -> None:
         "program": sys.executable,
         "arguments": ["-m", "postroom.cli.demo.fixer", str(stage.folder / "working")],
         "checks": [{"name": "tests", "command": shop.CHECK}],
-        "clean_check": True,
         "environment": {name: stage.variables[name] for name in ("PATH", "PYTHONUSERBASE")},
-        "evidence": True,
     }
     stage.data.mkdir(0o700)
     (stage.data / "postroom.toml").write_text(tomlkit.dumps({"format": FORMAT, "runner": [runner]}))

@@ -18,14 +18,7 @@ from postroom.unattended.onboarding.checkout import Checkout
 from postroom.unattended.onboarding.limits import choose_limits, suggest_limits
 from postroom.unattended.runners.configuration.variants import commands_of, written_settings
 
-NEWER_FOR_RUNNER = {
-    "reuse_workspace": True,
-    "clean_check": True,
-    "evidence": True,
-    "ci": True,
-    "check_merge": True,
-    "pause_on_broken_base": True,
-}
+NEWER_FOR_RUNNER = {"reuse_workspace": True, "ci": True, "check_merge": True, "pause_on_broken_base": True}
 """The settings that `init` gives a new runner, and that `--update` offers to an older one."""
 
 
@@ -86,9 +79,6 @@ class RunnerPlan:
             newer["publish_to"] = self.publish_to
         if self.runner and not self.runner.wrapper:  # a container engine's processes cannot be seen
             newer |= self._suggest_limits(self.runner.at_once)
-        if written_settings(self.runner).get("clean_check") is False:
-            del newer["check_merge"]
-            del newer["pause_on_broken_base"]
         self._offer("runner", self.runner, newer)
 
     def _offer(self, kind: str, table: Runner | Source | None, newer: Mapping[str, Any]) -> None:

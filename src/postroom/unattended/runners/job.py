@@ -81,11 +81,9 @@ class Policy:
 
     reuse_workspace: bool = False
     disk_limit_bytes: int = 20 * 10**9
-    clean_check: bool = False
     check_merge: bool = False
     pause_on_broken_base: bool = False
     check_rounds: int = 1
-    evidence: bool = False
     secret_scanner: str = ""
     reviewer: str = ""
     reviewer_arguments: list[str] = field(default_factory=list)

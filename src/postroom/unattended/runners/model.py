@@ -95,7 +95,7 @@ class Run:
     refusals: Sequence[str] = ()
     """The tool calls that the agent was denied, and the hosts that the sandbox refused."""
     evidence: Sequence[Finding] = ()
-    """What the checks show about `commit`; with `evidence = true`, also in comparison with the base."""
+    """What the checks show about `commit`, in comparison with the base."""
     protocol: str | None = None
     """`acp` or `stdin`, unless the program has an adapter of its own."""
     taken_by: str | None = None

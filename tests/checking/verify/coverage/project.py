@@ -77,7 +77,7 @@ class Shop:
             assert bool(head.failures) is not passes
             self.log.steps.clear()
             change = ChangeToCheck(commit, Base(self.base, "main"), merge_of=numbered_as)
-            seen = Observations(read_facts(verifier, change, head, compare=True))
+            seen = Observations(read_facts(verifier, change, head))
             while (run := next_run(seen, wants_evidence=True)) and run.tree in FOR_COVERAGE:
                 seen = seen.after(perform(run, verifier, seen.facts))
         return {file.path: file for file in seen.survey_lines().account()}

@@ -78,9 +78,11 @@ class Daemon:
         if self.launcher.has_dispositions:
             newer = {name: value for name, value in NEWER_FOR_SOURCE.items() if name in self.launcher.source_settings}
             source = newer | source
-            if not self.launcher.is_release:
-                runner |= {"publish_to": "forge", "clean_check": True, "check_merge": True}
-            runner |= {"evidence": True, "check": "true", "author": "bot <bot@example.test>"}
+            if self.launcher.is_release:
+                runner["evidence"] = True
+            else:
+                runner |= {"publish_to": "forge", "check_merge": True}
+            runner |= {"check": "true", "author": "bot <bot@example.test>"}
             signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
             for name, value in signing.items():
                 git(self.data / "shop", "config", name, value)

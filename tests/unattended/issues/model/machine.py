@@ -35,7 +35,7 @@ class Machine(Daemon):
         settings = tomlkit.parse(file.read_text()).unwrap()
         [runner] = settings["runner"]
         runner["arguments"][1] = AGENT
-        runner |= {"name": self.name, "at_once": 1, "evidence": False, "clean_check": False}
+        runner |= {"name": self.name, "at_once": 1}
         runner.pop("check_merge", None)
         file.write_text(tomlkit.dumps(settings))
         (self.data / "machine-id").write_text(self.name)

@@ -21,7 +21,7 @@ def collaborators(collaborators, monkeypatch):
 @on("github")
 async def test_each_waiting_issue_says_why_and_gets_its_pull_request_after_the_repair(post, hosted):
     projects = [Project(post, hosted), Project(post, hosted)]
-    await projects[0].configure(runner={"setup": "cat lock", "clean_check": True, "pause_on_broken_base": True})
+    await projects[0].configure(runner={"setup": "cat lock", "pause_on_broken_base": True})
     todo_ids = [await project.add() for project in projects]
     await until(lambda: post.app.state.runners.obstacles.by_queue()["inbox"])
     await post.let_pass(0)

@@ -33,7 +33,7 @@ def name_user(project, **more):
 @pytest.mark.real_run
 async def test_the_agent_words_it_and_people_keep_their_edits(project, hosted):
     name_user(project, **{"format.signOff": "true"})
-    await project.configure(branch="postroom/{number}-{topic}", runner={"evidence": True})
+    await project.configure(branch="postroom/{number}-{topic}")
     script = "touch a; git add a; git commit -qm wip; touch b"
     await project.work(script + agent.complete(title="fix: count", summary="Why.", commit_message="fix: count\n\nBody"))
     [pull] = hosted.pulls()
@@ -174,7 +174,7 @@ async def test_large_files_are_uploaded(project, hosted, tmp_path):
 
 @pytest.mark.journey
 async def test_beside_a_red_base_the_work_becomes_a_draft(project, hosted):
-    await project.configure(runner={"evidence": True, "check": "ls $PWD/missing"})
+    await project.configure(runner={"check": "ls $PWD/missing"})
     await project.work("touch a")
     [pull] = hosted.pulls()
     async with hosted.connect() as forge:
@@ -188,7 +188,7 @@ async def test_beside_a_red_base_the_work_becomes_a_draft(project, hosted):
 @pytest.mark.matrix
 async def test_work_without_a_verdict_becomes_a_draft(project, hosted):
     check = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest || test $? = 5"
-    await project.configure(runner={"evidence": True, "check": check})
+    await project.configure(runner={"check": check})
     await project.work("touch a")
     [pull] = hosted.pulls()
     async with hosted.connect() as forge:
@@ -203,7 +203,7 @@ async def test_work_without_a_verdict_becomes_a_draft(project, hosted):
 async def test_tests_that_fail_on_the_base_too_make_no_draft(project, hosted):
     hosted.commit("main", {"test_cart.py": "def test_zero(): pass\ndef test_printer(): assert False\n"})
     check = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest --junitxml={{report}}"
-    await project.configure(runner={"evidence": True, "clean_check": True, "check": check})
+    await project.configure(runner={"check": check})
     await project.work("touch a")
     [pull] = hosted.pulls()
     async with hosted.connect() as forge:
@@ -216,7 +216,7 @@ async def test_tests_that_fail_on_the_base_too_make_no_draft(project, hosted):
 @pytest.mark.real_run
 async def test_nothing_stays_of_the_checks_of_a_forks_code(project, hosted):
     data, subject = project.post.settings.data, f"github:{hosted.name}#{hosted.open_fork_pull('theirs').number}"
-    await project.configure(runner={"evidence": True, "clean_check": True})
+    await project.configure()
     await project.work("touch a", subject=subject, facts={"labels": []})
     assert "in a clean checkout" in hosted.pulls()[-1].body
     assert [*data.glob("results/*"), *data.glob("checks/*/*/*/checkout")] == []
@@ -230,7 +230,7 @@ async def test_work_on_a_persons_branch_is_compared_with_that_branch(project, ho
     hosted.commit("main", {"cart": "1", "test_cart.sh": "grep 1 cart"})
     head = hosted.commit("tidy", {"cart": "2"})
     subject = f"github:{hosted.name}#{hosted.open_pull('tidy').number}"
-    await project.configure(runner={"evidence": True, "clean_check": True, "check": "sh test_cart.sh"})
+    await project.configure(runner={"check": "sh test_cart.sh"})
     facts = {"labels": [], "ref": head}
     await project.work("echo 'grep 2 cart' > test_cart.sh", subject=subject, kind="mention", facts=facts)
     [run], body = await project.state.runners.list_runs(), hosted.pulls()[1].body

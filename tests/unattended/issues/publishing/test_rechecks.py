@@ -30,7 +30,7 @@ class Shop(Project):
 
     async def configure(self, runner_settings=None, **source):
         runner = {"setup": 'test ! -e "$DATA/offline"', "check": "sh check.sh"}
-        runner |= {"clean_check": True, "check_merge": True, "evidence": True}
+        runner |= {"check_merge": True}
         runner["environment"] = {"DATA": str(self.post.settings.data)}
         await super().configure(runner=runner | (runner_settings or {}), poll_interval_s=3600, **source)
 

@@ -25,7 +25,7 @@ from unattended.issues.publishing.proxy import pass_through
 from unattended.runners.made_up_secrets import TOKEN
 
 pytestmark = on_sqlite
-RUNNER = {"sandbox": True, "clean_check": True, "preview": {"command": SERVE, "port": 8000}}
+RUNNER = {"sandbox": True, "preview": {"command": SERVE, "port": 8000}}
 
 
 @pytest.fixture(autouse=True)
@@ -194,5 +194,5 @@ async def test_pictures_that_are_asked_for_later_and_cannot_be_uploaded_are_said
 async def test_a_runner_without_the_sandbox_says_so(project, hosted):
     await project.configure(runner={"preview": RUNNER["preview"]})
     await project.work("touch a" + complete(f"/?q={TOKEN}"))
-    note = "No screenshots of `/?q=[redacted]`: `a preview needs sandbox = true and clean_check = true`"
+    note = "No screenshots of `/?q=[redacted]`: `a preview needs sandbox = true`"
     assert note in hosted.pulls()[0].body

@@ -7,7 +7,6 @@ from functools import cached_property
 from postroom.unattended.issues.publishing.evidence import block
 from postroom.unattended.runners.model import Run
 from unattended.runners.oracle.clone import short_name
-from unattended.runners.oracle.recipe import HAS_CLEAN_CHECK
 from unattended.runners.repositories import sh
 
 REMOVED = re.compile(r"^-(?!-- |import )", re.MULTILINE)
@@ -174,15 +173,14 @@ class Judge:
             yield f"{run['outcome']} against the oracle", ""
         if (run["check_exit_code"] == 0) != passes:
             yield "wrong exit code", str(run["check_exit_code"])
-        if HAS_CLEAN_CHECK and (fault := self._find_unmatched_verdicts()):
+        if fault := self._find_unmatched_verdicts():
             yield fault
             return  # it is not known which check a finding is about
         for finding in self.findings:
             if not self._is_true(finding):
                 yield f"false {finding['kind']}", " ".join(finding["tests"] or finding["paths"])
-        if HAS_CLEAN_CHECK:
-            yield from self._find_omissions()
-            yield from (("wrong text", each) for each in self._find_wrong_text())
+        yield from self._find_omissions()
+        yield from (("wrong text", each) for each in self._find_wrong_text())
 
     def _find_unmatched_verdicts(self):
         """Return a fault unless each check has exactly one verdict, under a name that tells it from the others."""

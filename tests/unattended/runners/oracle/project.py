@@ -11,7 +11,7 @@ import pytest
 
 from unattended.runners.oracle import plugins
 from unattended.runners.oracle.caches import DOWNLOADS, CacheTests
-from unattended.runners.oracle.recipe import HAS_CLEAN_CHECK, Recipe
+from unattended.runners.oracle.recipe import Recipe
 
 SITE = f".venv/lib/python{sys.version_info.major}.{sys.version_info.minor}/site-packages"
 IGNORED = ".venv/\nnode_modules/\nbuild/\nlib/\n__pycache__/\n.pytest_cache/\n*.log\n"
@@ -72,7 +72,7 @@ class Project:
         """What copies the sources, and never deletes a copy. The installer puts them beside the packages."""
         self.output = self.packages if self.builder == "installer" else "build"
         self.build = "true" if self.builder == "nobody" else f"mkdir -p {self.output} && cp src/*.py {self.output}"
-        self.parts = random.choice(LAYOUTS) if HAS_CLEAN_CHECK else [""]
+        self.parts = random.choice(LAYOUTS)
         self.recipe = Recipe(random, parts=self.parts, build=self.build if self.builder == "check" else "")
         self.plugin_search = random.choice([*plugins.SEARCHES, "true", "true"])
         self.cache_tests = {part: CacheTests(random) for part in self.parts}

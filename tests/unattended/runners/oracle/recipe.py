@@ -2,10 +2,6 @@
 
 from dataclasses import asdict, dataclass, field, replace
 
-from postroom.core.settings import Runner
-
-HAS_CLEAN_CHECK = "clean_check" in Runner.model_fields
-"""Release 0.4 lacks it, and also reports and lists of checks."""
 SETUP = "sh install.sh"
 """Every part of the project has this setup, and all checks in its folder depend on it."""
 REPORT_OPTION = " --junitxml={report}"
@@ -48,14 +44,14 @@ class Recipe:
 
     def __init__(self, random, *, parts, build):
         self.random = random
-        self.has_top_level_check = random.random() < 0.6 or not HAS_CLEAN_CHECK
+        self.has_top_level_check = random.random() < 0.6
         """Whether the first check is the runner's own, which has no name, `prepare` or `environment`."""
         self.environment = {} if self.has_top_level_check else {"SHOP": "open"}
         self.checks = []
         for part in parts:
             self._add(self._pytest(part, build), name=part or "tests")
         for part in parts:
-            if HAS_CLEAN_CHECK and random.random() < 0.3:
+            if random.random() < 0.3:
                 linter = Check(directory=part, command="! grep TODO src/*.py")
                 self._add(linter, name=f"lint {part}".strip())
 
@@ -66,8 +62,6 @@ class Recipe:
         if self.has_top_level_check:
             settings = tables.pop(0)
             settings["check"] = settings.pop("command")
-        if HAS_CLEAN_CHECK:
-            settings["clean_check"] = True
         if tables:
             settings["checks"] = tables
         return settings
@@ -93,7 +87,7 @@ class Recipe:
         if build and self.has_top_level_check:
             command = f"{build} && {command}"
             prepare = ""
-        is_only_watched = not HAS_CLEAN_CHECK or self.random.random() < 0.6
+        is_only_watched = self.random.random() < 0.6
         if not is_only_watched and self.random.random() < 0.75:
             command += REPORT_OPTION
         only = ""

@@ -60,7 +60,7 @@ class Shop:
             (self.clone / path).parent.mkdir(parents=True, exist_ok=True)
             (self.clone / path).write_text(text)
         sh(folder, "mkdir data markers; touch agent; cd shop; git init -qb main; git add .; git commit -qm First")
-        settings = {"sandbox": True, "evidence": True, "reuse_workspace": project.random.random() < 0.5}
+        settings = {"sandbox": True, "reuse_workspace": project.random.random() < 0.5}
         settings |= {"check_rounds": project.random.choice([1, 2]), **project.recipe.settings}
         runner = {"name": "fixer", "queues": ["fixes"], "program": "sh", "arguments": [str(self.script)]}
         runner |= {"repository": str(self.clone), "fetch": False, **settings}

@@ -42,7 +42,6 @@ class CheckWorkspace:
     """
 
     is_clean = True
-    is_disposable = True
     backs_up_caches = True
     """A workspace that sees only the base can do without the backup, which takes longer than many setups."""
 

@@ -25,7 +25,6 @@ class CopiedWorkspace:
     """
 
     is_clean = False
-    is_disposable = True
     is_set_up = True
 
     def __init__(self, folder: Path, *, clone: Path, source: Repository, installed: Installed, commit: str) -> None:

@@ -48,8 +48,6 @@ class Facts:
     changes: Changes
     diff: DiffReading
     has_fix: bool
-    compare: bool = True
-    """Whether any other tree is checked."""
     is_kept_apart: bool = False
     """Whether the checks share no process, port or file with other commands."""
     has_gone_on: bool = True

@@ -79,7 +79,7 @@ class Observations:
     def samplers(self) -> dict[str, Sampler]:
         """For the checks in which a sample can spare a whole run of the base."""
         facts = self.facts
-        names = facts.tallies.keys() - facts.stored_on_base if facts.compare and facts.changes.all else ()
+        names = facts.tallies.keys() - facts.stored_on_base if facts.changes.all else ()
         samplers = {check.name: Sampler(check, facts) for check in facts.recipe.checks if check.name in names}
         return {name: sampler for name, sampler in samplers.items() if sampler.is_possible}
 
@@ -134,7 +134,7 @@ class Observations:
             alone=self._count(self.latest.get((Tree.CONTROL, name))),
             with_old_tests=self._count(self.latest.get((Tree.OLD_TESTS, name)), has_old_tests=True),
             repeats=[facts.count(result.report) for result in repeats if result and result.report],
-            base_name=facts.change.base.name if facts.compare else "",
+            base_name=facts.change.base.name,
             changed=facts.changes.tests.keys(),
             reformatted=facts.changes.reformatted,
             moved={file.old_path: file.path for file in facts.renames},

@@ -135,7 +135,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
         "warning",
         "The check ran with ignored files of the agent, which a fresh clone would not have ({paths})",
     ),
-    "clean_checkout_fails": (
+    "clean_checkout_fails": (  # only in the stored runs of earlier releases
         "warning",
         "{check} fails in a clean checkout, and passes only with the agent's own files",
     ),

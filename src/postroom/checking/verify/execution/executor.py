@@ -67,12 +67,9 @@ class RecipeExecutor:
     ) -> Verification:
         """Like `run`, but failed tests stop no command, so that one run shows whether anything else is wrong.
 
-        If the hooks may have caused a failure, a second run without their interference decides. In an agent's
-        workspace, commands do stop: a wrapper such as make would remember there that the tests have passed.
+        If the hooks may have caused a failure, a second run without their interference decides.
         """
-        if not (self.workspace.is_disposable or self.instruments):
-            return self.run(commit, name=name, only=only, keep_edits=keep_edits)
-        going_on = replace(self, keeps_going=list(self._select(only)) if self.workspace.is_disposable else ())
+        going_on = replace(self, keeps_going=list(self._select(only)))
         first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, confirms=confirms)
         doubtful = [check for check, result in first.results.items() if choose_repeat(result) is Repeat.WHOLE_CHECK]
         if not doubtful:
@@ -139,17 +136,7 @@ class RecipeExecutor:
         """Run every setup on the files that are checked out, and return those that fail."""
         if reason := self.workspace.begin_setup():
             self.shell.log.announce(self.sanitize(f"running setup again, since {reason}"))
-        failed = []
-        for setup in self.recipe.setups:
-            environment = {**self.shell.isolation.setup_variables, **setup.environment}
-            needs = replace(needs_of(setup), environment=environment)
-            step = self._step_name("setup", setup, name)
-            command = self._shell.run(setup.setup, step=step, directory=setup.directory, needs=needs)
-            if command.failure:
-                result = CheckResult(
-                    step="tool" if command.stage == "tool" else "setup", script=setup.setup, command=command
-                )
-                failed.append((setup, result))
+        failed = run_setups(self.recipe, self._shell, name)
         self.workspace.end_setup(has_passed=not failed)
         return failed
 
@@ -174,12 +161,12 @@ class RecipeExecutor:
             keeps_exit_code=self.keeps_exit_code,
             servers=self.servers,
         )
-        result = command.run(self._step_name("check", check, name))
+        result = command.run(_step_name(self.recipe, "check", check, name))
         other_side = self.other_side.get(check.name)
         if other_side and other_side.command.refusal:  # only a repeat shows what the sandbox refuses here
             other_side = None
         if confirms and choose_repeat(result, other_side=other_side) is Repeat.FAILING_FILES:
-            return command.confirm(result, self._step_name("check", check, Tree.FAILING_FILES))
+            return command.confirm(result, _step_name(self.recipe, "check", check, Tree.FAILING_FILES))
         return result
 
     def _select(self, only: Selection | None) -> Selection:
@@ -204,14 +191,6 @@ class RecipeExecutor:
         in_order = {name: results[name] for name in self._select(None) if name in results}
         return Verification(in_order, sorted(edits), is_clean=self.workspace.is_clean, reuses_setup=reuses_setup)
 
-    def _step_name(self, step: str, check: Check, tree_name: str) -> str:
-        """Return a name for the log, such as `check backend on the base`."""
-        if check.name and len(self.recipe.checks) > 1:
-            step += f" {check.name}"
-        if tree_name:
-            step += f" on {tree_name}"
-        return step
-
     @property
     def _shell(self) -> Shell:
         return replace(self.shell, area=self.workspace.area)
@@ -219,6 +198,31 @@ class RecipeExecutor:
     @property
     def git(self) -> Git:
         return self.source or Git(self.shell.isolation.config.repository)
+
+
+def run_setups(recipe: Recipe, shell: Shell, tree_name: str = "") -> list[tuple[Check, CheckResult]]:
+    """Run every setup of a recipe in the shell's area, and return those that fail."""
+    failed = []
+    for setup in recipe.setups:
+        environment = {**shell.isolation.setup_variables, **setup.environment}
+        needs = replace(needs_of(setup), environment=environment)
+        step = _step_name(recipe, "setup", setup, tree_name)
+        command = shell.run(setup.setup, step=step, directory=setup.directory, needs=needs)
+        if command.failure:
+            result = CheckResult(
+                step="tool" if command.stage == "tool" else "setup", script=setup.setup, command=command
+            )
+            failed.append((setup, result))
+    return failed
+
+
+def _step_name(recipe: Recipe, step: str, check: Check, tree_name: str) -> str:
+    """Return a name for the log, such as `check backend on the base`."""
+    if check.name and len(recipe.checks) > 1:
+        step += f" {check.name}"
+    if tree_name:
+        step += f" on {tree_name}"
+    return step
 
 
 def _is_infrastructure_failure(result: CheckResult) -> bool:

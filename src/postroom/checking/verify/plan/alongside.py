@@ -70,7 +70,7 @@ def _follow_plan(verifier: Verifier, change: ChangeToCheck) -> None:
     if not only:
         return
     verifier.run(change.base.commit, only={})  # fills this workspace's caches
-    facts = read_facts(verifier, change, verifier.verify(change.commit, only=only), compare=True)
+    facts = read_facts(verifier, change, verifier.verify(change.commit, only=only))
     recipe = replace(facts.recipe, entries=[entry for entry in facts.recipe.entries if entry.name in only])
     seen = Observations(replace(facts, recipe=recipe, sources=(), stored_on_base=list(only)))
     while run := next_run(seen, wants_evidence=True):

@@ -30,9 +30,7 @@ def next_run(seen: Observations, *, wants_evidence: bool) -> Run | None:
 
 def _list_runs(seen: Observations, *, wants_evidence: bool) -> Iterator[Run]:
     facts = seen.facts
-    if not facts.compare:  # only the base shows whether the change keeps the tests from running
-        yield _on_whole_base(seen, _list_gaps(seen))
-    if not (facts.compare and facts.head.results):
+    if not facts.head.results:
         return
     yield from _explain_failures(seen)
     for name, result in facts.head.failures.items():

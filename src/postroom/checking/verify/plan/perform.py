@@ -29,7 +29,7 @@ from postroom.checking.verify.runs import FinishedRun, Run, Tree
 from postroom.git.edits import commit_edited
 
 
-def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *, compare: bool) -> Facts:
+def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification) -> Facts:
     """`head` is what `verifier` has found for the change."""
     base = change.base.commit
     changes = Changes.read(verifier.git, base, change.commit, verifier.recipe, head.results.values())
@@ -38,21 +38,15 @@ def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification, *,
         change=change,
         recipe=verifier.recipe,
         head=replace(head, results=reveal(head.results)),
-        compare=compare,
         is_kept_apart=verifier.shell.isolation.keeps_apart,
-        has_gone_on=verifier.workspace.is_disposable,
         changes=changes,
         diff=DiffReading(changes, verifier.recipe),
         has_fix=changes.has_fix(),
         sources=read_changed_sources(verifier, change, changes),
         renames=read_diff(verifier.git, base, change.commit) if has_red_linter else [],
-        stored_on_base=_list_stored(verifier, base) if compare else [],
-        passed_on_base=_recall(verifier, base) if compare else {},
-        notes=[
-            *_about_recipe(verifier, head),
-            *map(about_mismatch, verifier.mismatches),
-            *(about_submodules(changes) if compare else []),
-        ],
+        stored_on_base=_list_stored(verifier, base),
+        passed_on_base=_recall(verifier, base),
+        notes=[*_about_recipe(verifier, head), *map(about_mismatch, verifier.mismatches), *about_submodules(changes)],
     )
 
 

@@ -30,10 +30,10 @@ _PNG = b"\x89PNG\r\n\x1a\n"
 _START = f"import sys; sys.path.insert(0, sys.argv[1]); from {main.__module__} import main; main(sys.argv[2])"
 
 
-def find_obstacle(*, sandbox: bool, clean_check: bool, variables: Mapping[str, str]) -> str:
+def find_obstacle(*, sandbox: bool, variables: Mapping[str, str]) -> str:
     """Return why a runner cannot take screenshots, as a clause, or ""."""
-    if missing := [f"{name} = true" for name, on in (("sandbox", sandbox), ("clean_check", clean_check)) if not on]:
-        return f"a preview needs {' and '.join(missing)}"
+    if not sandbox:
+        return "a preview needs sandbox = true"
     return "" if find_browsers(variables) else "neither Chromium nor Chrome is on the PATH"
 
 
@@ -41,9 +41,7 @@ def photograph(verifier: Verifier, commit: str, paths: Sequence[str], *, name: s
     """Take pictures with the recipe's preview. `name` says in the log what the tree is. Raise only Interrupted."""
     isolation = verifier.shell.isolation
     variables = isolation.variables
-    if obstacle := find_obstacle(
-        sandbox=isolation.has_services, clean_check=verifier.workspace.is_clean, variables=variables
-    ):
+    if obstacle := find_obstacle(sandbox=isolation.has_services, variables=variables):
         return Session(problem=obstacle)
     try:
         staged, failed = stage(verifier, commit, name=name)

@@ -56,7 +56,7 @@ class Assessment:
         self._head = seen.head
         self._comparisons = list(seen.comparisons.values())
         self._failed = seen.failed
-        self._is_compared = seen.facts.compare and bool(self._changes.all)
+        self._is_compared = bool(self._changes.all)
 
     @property
     def outcome(self) -> Outcome:
@@ -126,11 +126,6 @@ class Assessment:
         return sentences
 
     @property
-    def has_setup_error(self) -> bool:
-        """Whether setup has failed on one of the other trees that were checked so far."""
-        return any(result.is_setup_error for result in self._seen.latest.values())
-
-    @property
     def blindness(self) -> str:
         """Why the pass of a recipe that is in doubt means nothing, as a clause, or else ""."""
         return blindness.find(self._seen) if self._is_examined else ""
@@ -145,11 +140,11 @@ class Assessment:
             findings.append(Finding("not_examined"))
         return self._sanitize(findings)
 
-    def evidence(self, caveats: Sequence[Finding] = ()) -> list[Finding]:
-        """Return all findings, with the caller's `caveats` about a pass."""
+    def evidence(self) -> list[Finding]:
+        """Return all findings."""
         if self._failed:
             return self.verdict()
-        return self._sanitize([*self._observed_findings, *self._about_no_verdict(), *caveats, *self._diff_findings])
+        return self._sanitize([*self._observed_findings, *self._about_no_verdict(), *self._diff_findings])
 
     def report(self) -> ChangeReport:
         """Return the evidence, with the status of each changed line, test and test file."""

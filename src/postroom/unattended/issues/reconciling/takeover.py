@@ -50,7 +50,7 @@ class Takeover:
         rows = await db.run("takeover.stranded_evidence", living=living, sources=sources)
         for subject, lost_daemon, queue, repository in rows:
             runner = self.runners.find_runner(queue=queue, repository=repository)
-            if runner and runner.clean_check:
+            if runner:
                 await db.run(
                     "takeover.adopt_evidence",
                     subject=subject,

@@ -55,5 +55,4 @@ class RecheckJob:
     config: RunnerConfig
     environment: Environment
     model_keys: list[str]
-    compare: bool
     waits_for_broken_base: bool

@@ -7,7 +7,6 @@ import json
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import asdict, replace
-from functools import partial
 from pathlib import Path
 
 from postroom.checking.detect.omissions import with_omissions
@@ -114,14 +113,13 @@ class Recheck(RecheckJob):
         merge = try_merge(git, verifier.shell, request.commit, tip, revision=self.config.base)
         if isinstance(merge, Finding):
             return RecheckResult(findings=[merge], problem=merge.reason)
-        check = partial(check_change, verifier, merge, compare=self.compare)
-        checked = check()
+        checked = check_change(verifier, merge)
         if self.waits_for_broken_base and find_breakage(checked.verification):
             breakage = find_breakage(verifier.run(tip.commit))
             if breakage:
                 raise Unavailable(f"also on {tip.name}, {breakage}")
         if not checked.judge().outcome.is_accepted:  # a flaky test should notify nobody
-            checked = check()
+            checked = check_change(verifier, merge)
         if checked.verification.failures:
             _require_working_machine(verifier, checked.verification, tip)
         assessment = checked.examine()

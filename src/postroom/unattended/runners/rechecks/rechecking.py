@@ -45,7 +45,7 @@ class Rechecker:
         runners = {}
         for name, member in scheduler.fleet.members.items():
             runner = member.settings
-            if runner.clean_check and (name not in busy or self._keeps_apart(runner)):
+            if name not in busy or self._keeps_apart(runner):
                 runners[name] = runner
         return runners
 
@@ -98,7 +98,6 @@ class Rechecker:
             config=config,
             environment=environment,
             model_keys=model_keys,
-            compare=runner.evidence,
             waits_for_broken_base=runner.pause_on_broken_base,
         )
 

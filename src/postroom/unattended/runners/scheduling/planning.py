@@ -47,7 +47,7 @@ def build_job(
     if start.is_review:
         name = _name(f"todo:{todo.id}")
         earlier = [run for run in earlier if run.todo_id == todo.id]
-        runner = runner.model_copy(update={"reuse_workspace": False, "evidence": True})
+        runner = runner.model_copy(update={"reuse_workspace": False})
     else:
         name = _name(todo.thread)
         earlier = [run for run in earlier if not run.is_review]

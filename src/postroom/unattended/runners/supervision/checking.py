@@ -1,21 +1,25 @@
 """A run's checks: what they tell the agent, and the evidence that they leave."""
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from dataclasses import replace
+from pathlib import Path
 
 from postroom.checking.verify.change_check import ChangeToCheck, CheckedChange, instruments_for
 from postroom.checking.verify.environment.check_workspace import HOME, CheckWorkspace
 from postroom.checking.verify.evidence.model import Base, Finding
+from postroom.checking.verify.execution.executor import Instruments
 from postroom.checking.verify.execution.verifier import Verifier
 from postroom.checking.verify.model import Verification
 from postroom.checking.verify.plan.alongside import gathering_alongside
+from postroom.checking.verify.recipes.recipe import Recipe
 from postroom.checking.verify.reporting.advice import advise
+from postroom.checking.verify.results import Results
 from postroom.git.files import delete
 from postroom.sandbox.isolation import Contacts
+from postroom.sandbox.shell import Shell
 from postroom.unattended.runners.job import Job
 from postroom.unattended.runners.supervision.journal import Journal
-from postroom.unattended.runners.supervision.placement import RunPlacement
 from postroom.unattended.runners.supervision.step_types import Verified
 from postroom.unattended.runners.workspaces import disk, rewrites
 from postroom.unattended.runners.workspaces.workspace import Workspace
@@ -25,15 +29,14 @@ SHOWN_IGNORED = 20
 
 @contextmanager
 def open_check_workspace(
-    job: Job, in_place: Verifier, workspace: Workspace, *, base: str, credentials: dict[str, str]
+    job: Job, recipe: Recipe, shell: Shell, workspace: Workspace, *, base: str, credentials: dict[str, str]
 ) -> Iterator[Verifier]:
-    """Yield a verifier like `in_place` in the agent's check workspace. A fork's code gets a disposable one."""
+    """Yield a verifier in the agent's check workspace. A fork's code gets a disposable one."""
     is_foreign = job.start.has_foreign_code
     with disk.CheckFolder.of(job).in_use() as parent:
         folder = parent / ("foreign" if is_foreign else "own")
         delete(parent / "foreign")
-        isolation = in_place.shell.isolation
-        isolation = replace(isolation, home=folder / HOME, contacts=Contacts())
+        isolation = replace(shell.isolation, home=folder / HOME, contacts=Contacts())
         check_workspace = CheckWorkspace(
             folder,
             isolation,
@@ -42,8 +45,10 @@ def open_check_workspace(
             source=workspace.source,
             apply_edits=workspace.command_files.apply_edits,
         )
+        results = Results(Path(job.config.data), is_shared=not is_foreign)
+        check_shell = replace(shell, isolation=isolation)
         try:
-            yield replace(in_place, workspace=check_workspace, shell=replace(in_place.shell, isolation=isolation))
+            yield Verifier(recipe=recipe, workspace=check_workspace, shell=check_shell, results=results)
         finally:
             delete(parent / "foreign")
 
@@ -54,21 +59,27 @@ class RunChecks:
     def __init__(
         self,
         job: Job,
-        placement: RunPlacement,
+        verifier: Verifier,
         journal: Journal,
         *,
         base_of: Callable[[str], Base],
         merge_of: Callable[[str], ChangeToCheck | Finding | None],
+        list_ignored: Callable[[], list[str]],
+        ahead_of: "RunChecks | None" = None,
     ) -> None:
+        """The checks that the agent asks for pass their results on to those that they are `ahead_of`."""
         self._job = job
-        self._placement = placement
+        self._verifier = verifier
         self._journal = journal
         self._base_of = base_of
         self._merge_of = merge_of
+        self._list_ignored = list_ignored
+        self._ahead_of = ahead_of
         self._merges: dict[str, ChangeToCheck | Finding | None] = {}
-        self._verifier = placement.preferred
+        self._checked_ahead: dict[str, Verification] = {}
+        """By tree, the results that the agent has asked for. Each replaces one check, so a failure can be retried."""
         self._checked: dict[str, CheckedChange] = {}
-        """By the author's commit, as are the other collections."""
+        """By the author's commit, as are the following collections."""
         self._passed: set[str] = set()
         self._evidence: dict[str, list[Finding]] = {}
 
@@ -89,20 +100,16 @@ class RunChecks:
         is_merge = change.commit != commit
         if is_merge:
             self._journal.announce(f"checking the merge into {change.base.name} at {change.base.commit:.7}")
-        compare = self._job.policy.evidence
-        instruments = instruments_for(self._verifier, change) if compare else {}
+        instruments = instruments_for(self._verifier, change)
         keeps_edits = keep_edits and not is_merge
-        with gathering_alongside(self._verifier, change) if compare else nullcontext():
-            verification = self._placement.check(
-                change.commit,
-                keep_edits=keeps_edits,
-                instruments=instruments,
-                base=change.base.commit if compare else "",
+        with gathering_alongside(self._verifier, change):
+            verification = self._check(
+                change.commit, keep_edits=keeps_edits, instruments=instruments, base=change.base.commit
             )
-        self._checked[commit] = CheckedChange(change, self._placement.verifier_of(verification), verification, compare)
+        self._checked[commit] = CheckedChange(change, self._verifier, verification)
         if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")
-            alone = self._placement.check(commit, keep_edits=True, instruments={})
+            alone = self._check(commit, keep_edits=True, instruments={})
             return replace(verification, edits=alone.edits)
         return verification
 
@@ -123,9 +130,7 @@ class RunChecks:
         if not has_objection:
             self._passed.add(commit)
             return Verified(needs_target=needs_target, obstacle=assessment.obstacle)
-        objection = assessment.explain_failures()
-        if checked.verification.is_clean:
-            objection += f"\n\n{self._explain_clean_checkout()}"
+        objection = f"{assessment.explain_failures()}\n\n{self._explain_clean_checkout()}"
         change = checked.change
         if change.commit != commit:
             objection += f" That commit was first merged into {change.base.name} at {change.base.commit:.7}."
@@ -154,7 +159,7 @@ class RunChecks:
         if commit in self._checked:
             return self._checked[commit]
         change = ChangeToCheck(commit, self._base_of(commit))
-        return CheckedChange(change, self._verifier, Verification({}), self._job.policy.evidence)
+        return CheckedChange(change, self._verifier, Verification({}))
 
     def take_screenshots(self, commit: str, paths: Sequence[str]) -> None:
         """Add screenshots to the evidence. Our own pull request gets them once it is open."""
@@ -165,7 +170,7 @@ class RunChecks:
         job = self._job
         base = self._base_of(commit)
         is_sandboxed = job.config.sandbox_config.sandbox
-        if job.start.publishes and not job.start.counterpart and is_sandboxed and self._placement.is_clean:
+        if job.start.publishes and not job.start.counterpart and is_sandboxed:
             paths = list(dict.fromkeys(map(self._journal.redactor.text, paths)))
             findings = [Finding("pages_pending", paths, len(paths), base=base.name, commit=base.commit)]
         else:
@@ -181,20 +186,22 @@ class RunChecks:
         kinds = {finding.kind for finding in advised}
         return [finding for finding in own_part.examine().evidence() if finding.kind in kinds]
 
+    def _check(self, commit: str, *, keep_edits: bool, instruments: Instruments, base: str = "") -> Verification:
+        tree = self._verifier.git.tree_of(commit)
+        result = self._checked_ahead.pop(tree, None)
+        if result and not (keep_edits and result.edits):
+            self._verifier.shell.log.announce("using the results of the agent's `verify`, since its files are the same")
+            return result
+        measuring = replace(self._verifier, instruments=instruments)
+        result = measuring.verify_change(commit, keep_edits=keep_edits, base=base)
+        if self._ahead_of:
+            self._ahead_of._checked_ahead[tree] = result
+        return result
+
     def _find_evidence(self, commit: str) -> list[Finding]:
-        checked = self.checked(commit)
-        if commit not in self._checked:
-            return checked.examine().evidence()
-        if checked.examine().has_setup_error:
-            better_pass = self._placement.move_evidence(commit, checked.verification)
-            if better_pass:
-                checked = replace(checked, verifier=self._placement.verifier_of(better_pass), verification=better_pass)
-                self._checked[commit] = checked
-                self.judge(commit)
-        assessment = checked.examine()
+        assessment = self.checked(commit).examine()
         self._journal.warn(assessment.base_refusals)
-        findings = assessment.evidence(self._placement.find_caveats(commit, checked.verification))
-        return [*findings, *self._merge_caveats(commit)]
+        return [*assessment.evidence(), *self._merge_caveats(commit)]
 
     def _is_inherited(self, commit: str) -> bool:
         """Whether a person's commit fails as this one does, and making it pass is not known to be the task."""
@@ -217,7 +224,7 @@ class RunChecks:
             if isinstance(their_merge, ChangeToCheck):
                 before = their_merge.commit
         change = ChangeToCheck(checked.change.commit, Base(before, "the author's last commit"))
-        return replace(checked, change=change, compare=True)
+        return replace(checked, change=change)
 
     def _merge_caveats(self, commit: str) -> list[Finding]:
         merge = self._merges.get(commit)
@@ -249,7 +256,7 @@ class RunChecks:
 
     def _explain_clean_checkout(self) -> str:
         text = "The check runs in a clean checkout of your commit, with only what setup installs."
-        paths = self._placement.ignored.find()
+        paths = self._list_ignored()
         if not paths:
             return text
         names = ", ".join(paths[:SHOWN_IGNORED])

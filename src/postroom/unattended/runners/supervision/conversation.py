@@ -15,8 +15,8 @@ from postroom.programs.turn import Turn, TurnRequest, take_turn
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.shell import Shell
 from postroom.unattended.runners.job import MAX_COUNT, Job
+from postroom.unattended.runners.supervision.agent_workspace import AgentWorkspace
 from postroom.unattended.runners.supervision.heartbeat import Heartbeat
-from postroom.unattended.runners.supervision.in_place import InPlaceWorkspace
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.supervision.personal_supply import PersonalSupply
 
@@ -54,7 +54,7 @@ class AgentConversation:
         self._recorded_usage = Usage()
         self._elapsed_s = 0.0
 
-    def ask_agent(self, shell: Shell, recipe: Recipe, workspace: InPlaceWorkspace, *, resumed: str, fresh: str) -> Turn:
+    def ask_agent(self, shell: Shell, recipe: Recipe, workspace: AgentWorkspace, *, resumed: str, fresh: str) -> Turn:
         """Give the agent a turn, with the prompt for a resumed conversation or, failing that, for a new one."""
         if self._journal.observations.rounds == 1:
             prompt = resumed if self._session else fresh
@@ -87,7 +87,7 @@ class AgentConversation:
         self._usage += usage
         self._record(self._session, self._usage)
 
-    def _invoke(self, shell: Shell, recipe: Recipe, workspace: InPlaceWorkspace, prompt: str) -> Turn:
+    def _invoke(self, shell: Shell, recipe: Recipe, workspace: AgentWorkspace, prompt: str) -> Turn:
         started_at = time.monotonic()
         policy = self._job.policy
         proposals = self._heartbeat.directive.proposals

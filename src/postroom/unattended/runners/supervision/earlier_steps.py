@@ -76,7 +76,7 @@ class EarlierSteps:
             todo_id=start.step_id,
             base=examination.base,
             tests=tests,
-            is_whole_plan=examination.is_whole_plan and self._job.policy.evidence,
+            is_whole_plan=examination.is_whole_plan,
             has_predecessors=examination.has_predecessors,
             lack=summarize(gone) if gone else "",
             dropped=list_dropped(gone),

@@ -9,22 +9,22 @@ from pathlib import Path, PurePosixPath
 from posixpath import join
 from urllib.parse import unquote, urlsplit
 
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.recipes.recipe import needs_of
+from postroom.checking.verify.recipes.recipe import Recipe, needs_of
 from postroom.core.untrusted import UntrustedFolder
+from postroom.sandbox.shell import Shell
 
 MAX_RECORD_BYTES = 64 * 1024
 _MANIFESTS = ("pyproject.toml", "setup.py")
 
 
-def make_installs_editable(verifier: Verifier, *, warn: Callable[[Sequence[str]], None]) -> None:
+def make_installs_editable(
+    recipe: Recipe, shell: Shell, *, tracked: Collection[str], warn: Callable[[Sequence[str]], None]
+) -> None:
     """Install again, as editable, what setup has copied from the workspace into a `.venv`."""
-    shell = verifier.shell
-    recipe = verifier.recipe
     files = UntrustedFolder(shell.area.root)
     setups = {join(setup.directory, ".venv"): setup for setup in recipe.setups}
     for environment, setup in ({".venv": recipe.setups[0]} | setups).items():
-        projects = sorted(set(_list_copied_projects(files, environment, verifier.workspace.tracked)))
+        projects = sorted(set(_list_copied_projects(files, environment, tracked)))
         if not projects:
             continue
         python = f"{environment}/bin/python"

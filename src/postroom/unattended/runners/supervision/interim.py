@@ -51,7 +51,7 @@ class _StepLog(Log):
 
 
 class InterimReports:
-    """Answers the agent's requests from a thread, always in the clean checkout."""
+    """Answers the agent's requests from a thread."""
 
     def __init__(self, job: Job, run: PreparedRun, workspace: Workspace, journal: Journal) -> None:
         self._job = job
@@ -81,7 +81,7 @@ class InterimReports:
     @contextmanager
     def serving(self) -> Iterator[None]:
         """Answer requests until the block ends, which cancels an unfinished check."""
-        recipe = self._run.verifier.recipe
+        recipe = self._run.recipe
         if not (recipe.checks or recipe.preview):
             yield
             return
@@ -110,7 +110,7 @@ class InterimReports:
                 self._observations.phase = "agent"
 
     def _report(self, pages: list[str]) -> WorkReport:
-        recipe = self._run.verifier.recipe
+        recipe = self._run.recipe
         if not (recipe.preview if pages else recipe.checks):
             return WorkReport(state="unchecked", text=f"This project has no {'preview' if pages else 'checks'}.")
         try:
@@ -129,13 +129,13 @@ class InterimReports:
                 self._reports[tree] = self._check(commit, tree)
             return self._reports[tree]
         except Exception as error:  # the agent must not wait forever; the check after its turn reports the error
-            reason = self._run.verifier.shell.sanitize(str(error))
+            reason = self._run.shell.sanitize(str(error))
             return WorkReport(state="unchecked", text=f"Your files could not be checked: {reason}")
 
     def _photograph(self, commit: str, pages: list[str]) -> WorkReport:
         from postroom.checking.verify.preview.camera import photograph  # few runs need it
 
-        verifier = replace(self._run.placement.clean, shell=self._shell)
+        verifier = replace(self._run.verifier, shell=self._shell)
         session = photograph(verifier, commit, list(dict.fromkeys(pages)))
         return WorkReport(
             state="failed" if session.first_problem else "passed",
@@ -178,7 +178,7 @@ class InterimReports:
 
     @cached_property
     def _shell(self) -> Shell:
-        clean_shell = self._run.placement.clean.shell
+        clean_shell = self._run.verifier.shell
         return replace(
             clean_shell,
             log=_StepLog(self._requests, self._timeline),
@@ -192,8 +192,10 @@ class InterimReports:
         shell = self._shell
         return RunChecks(
             self._job,
-            run.placement.ahead(shell),
+            replace(run.verifier, shell=shell),
             self._side_journal,
             base_of=lambda commit: run.target.fork_of(commit, str(self._side_journal.observations.base_commit)),
             merge_of=lambda commit: run.target.merge(commit, shell),
+            list_ignored=run.workspace.list_ignored,
+            ahead_of=run.checks,
         )

@@ -15,7 +15,7 @@ from postroom.unattended.runners.workspaces.workspace import Prepared
 class Lookahead:
     """Runs setup and checks the whole base in a thread, until a change needs the workspace."""
 
-    def __init__(self, verifier: Verifier, start: Prepared, *, compared: str | None, required: Base | None) -> None:
+    def __init__(self, verifier: Verifier, start: Prepared, *, compared: str, required: Base | None) -> None:
         """The evidence will use the commit `compared`. The runner pauses if the base `required` is broken."""
         self._start = start
         self._compared = compared
@@ -59,17 +59,16 @@ class Lookahead:
 
     def _work(self, verifier: Verifier) -> None:
         start = self._start
-        base = self._compared or start.base
+        base = self._compared
         is_new_work = start.commit == start.base_commit
         is_stored = len(verifier.stored(base).results) == len(verifier.recipe.checks)
-        if is_new_work or (self._compared and not is_stored):
+        if is_new_work or not is_stored:
             verifier.run(base, name="the base", only={})
         self._can_give_way = True
         if is_new_work:
             verifier.warm_caches(start.base_commit)
         if self.required:
             self.breakage = check_base(verifier, self.required)
-        if self._compared:
-            verifier.verify_base(self._compared)
+        verifier.verify_base(base)
         if not (self._must_give_way or verifier.workspace.needs_own_setup(start.commit, verifier.recipe)):
             verifier.run(start.commit, only={})

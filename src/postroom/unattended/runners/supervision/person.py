@@ -27,7 +27,7 @@ from postroom.programs.turn import profile_for
 from postroom.sandbox.model import ExecuteRequest, Interrupted, Limits, Log, Observer
 from postroom.sandbox.shell import MAX_COMMAND_OUTPUT, Shell, describe_refusal
 from postroom.unattended.runners.job import Take
-from postroom.unattended.runners.supervision.in_place import InPlaceWorkspace
+from postroom.unattended.runners.supervision.agent_workspace import AgentWorkspace
 from postroom.unattended.runners.supervision.personal_supply import PersonalSupply
 
 LIMIT_S = 24 * 3600
@@ -114,7 +114,7 @@ class InteractiveSession:
         answer, _ = self._terminal.ask(shell.interruption, ask=problem, has_conversation=self._has_conversation)
         return Decision(**answer) if answer else Decision("leave")
 
-    def work(self, shell: Shell, recipe: Recipe, workspace: InPlaceWorkspace, *, wants_shell: bool) -> None:
+    def work(self, shell: Shell, recipe: Recipe, workspace: AgentWorkspace, *, wants_shell: bool) -> None:
         """Open the conversation or else a shell, until it exits or the terminal hangs up."""
         terminal = self._terminal
         program = self._program

@@ -1,4 +1,4 @@
-"""Get a run ready for its agent: the workspace, setup, the prompt and the verifiers."""
+"""Get a run ready for its agent: the workspace, setup, the prompt and the checks."""
 
 import re
 from contextlib import ExitStack, suppress
@@ -14,7 +14,6 @@ from postroom.checking.verify.model import CheckResult
 from postroom.checking.verify.recipes.project import BrokenProject
 from postroom.checking.verify.recipes.recipe import Recipe, needs_of
 from postroom.checking.verify.recipes.recipe_sources import read_recipe
-from postroom.checking.verify.results import Results
 from postroom.git import remotes
 from postroom.programs import Program
 from postroom.sandbox.config import Environment
@@ -23,15 +22,12 @@ from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.lookup import CommandLookup
 from postroom.sandbox.shell import Shell
 from postroom.unattended.runners.job import TASK_FOLLOWS, Job, marker_of, section_key
+from postroom.unattended.runners.supervision.agent_workspace import AgentWorkspace
 from postroom.unattended.runners.supervision.checking import RunChecks, open_check_workspace
-from postroom.unattended.runners.supervision.editable import make_installs_editable
 from postroom.unattended.runners.supervision.heartbeat import Heartbeat
-from postroom.unattended.runners.supervision.ignored import IgnoredFiles
-from postroom.unattended.runners.supervision.in_place import InPlaceWorkspace
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.supervision.lookahead import Lookahead
 from postroom.unattended.runners.supervision.personal_supply import PersonalSupply
-from postroom.unattended.runners.supervision.placement import InPlacePlacement, RunPlacement
 from postroom.unattended.runners.supervision.recipe_rules import describe_recipe
 from postroom.unattended.runners.supervision.state_machine import awaiting_repair, obstructed
 from postroom.unattended.runners.supervision.step_types import Verdict
@@ -57,13 +53,18 @@ class PreparedRun:
     news: str
     """Replaces `prompt` in a conversation that has had an earlier one."""
     prepared: Prepared
-    workspace: InPlaceWorkspace
+    workspace: AgentWorkspace
+    shell: Shell
+    """Runs commands in the agent's workspace."""
     verifier: Verifier
-    """The one in the agent's workspace."""
-    placement: RunPlacement
+    """Runs commands in the check workspace."""
     target: Target
     checks: RunChecks
     lookahead: Lookahead | None
+
+    @property
+    def recipe(self) -> Recipe:
+        return self.verifier.recipe
 
 
 class Preparation:
@@ -89,7 +90,6 @@ class Preparation:
         self._observations = journal.observations
         self._heartbeat = heartbeat
         self._git = workspace.fetcher
-        self._placement_class = RunPlacement if job.policy.clean_check else InPlacePlacement
         self._resources = ExitStack()
         self._merged_target: Target | None = None
 
@@ -125,31 +125,30 @@ class Preparation:
             return obstructed(obstacle)
         return self._prepare_commands(shell, lookup, recipe, prepared)
 
-    def recheck_base(self, placement: RunPlacement) -> Verdict | None:
+    def recheck_base(self, verifier: Verifier) -> Verdict | None:
         """Return a verdict if the base or the machine has broken since the base's result was stored."""
         config = self._job.config
         try:
             commit = remotes.current_commit(self._git, config.base, online=config.fetch, warnings=[])
-            return self.check_base(placement, commit, trusts_store=False)
+            return self.check_base(verifier, commit, trusts_store=False)
         except OSError as error:
             self._journal.warn([f"The failure counts as the change's, since the base cannot be checked: {error}"])
             return None
 
-    def check_base(self, placement: RunPlacement, commit: str, *, trusts_store: bool = True) -> Verdict | None:
+    def check_base(self, verifier: Verifier, commit: str, *, trusts_store: bool = True) -> Verdict | None:
         """Return a verdict if the run needs a working base, and this commit of it is broken."""
-        if not (self._job.needs_working_base and placement.in_place.recipe.checks):
+        if not (self._job.needs_working_base and verifier.recipe.checks):
             return None
-        reason = check_base(placement.clean, self._name_base(commit), trusts_store=trusts_store)
+        reason = check_base(verifier, self._name_base(commit), trusts_store=trusts_store)
         return awaiting_repair(self._job, reason) if reason else None
 
     def _name_base(self, commit: str) -> Base:
         return Base(commit, remotes.branch_name(self._git, self._job.config.base))
 
-    def _must_check_base_first(self, placement: RunPlacement, commit: str) -> bool:
+    def _must_check_base_first(self, verifier: Verifier, commit: str) -> bool:
         """Whether the base was broken when it was last checked, or nothing else would notice that in time."""
         if not self._job.needs_working_base:
             return False
-        verifier = placement.preferred
         is_noticed = self._job.begins_with_checks or verifier.shell.isolation.keeps_apart
         return not is_noticed or bool(find_breakage(verifier.stored(commit)))
 
@@ -157,20 +156,16 @@ class Preparation:
         self, shell: Shell, lookup: CommandLookup, recipe: Recipe, prepared: Prepared
     ) -> PreparedRun | Verdict:
         """Run setup on the checked-out files, and get the checks and the prompt ready."""
-        workspace = InPlaceWorkspace(
-            self._workspace,
-            self._git,
-            area=shell.area,
-            commit=prepared.commit,
-            warn=self._journal.warn,
-            has_checks=bool(recipe.checks) and not self._placement_class.is_clean,
+        workspace = AgentWorkspace(self._workspace, self._git, commit=prepared.commit, warn=self._journal.warn)
+        opened = open_check_workspace(
+            self._job, recipe, shell, self._workspace, base=prepared.base, credentials=self._environment.fetch_variables
         )
-        placement = self._build_placement(workspace, shell, recipe, prepared)
-        is_base_first = self._must_check_base_first(placement, prepared.base)
-        if is_base_first and (verdict := self.check_base(placement, prepared.base)):
+        verifier = self._resources.enter_context(opened)
+        is_base_first = self._must_check_base_first(verifier, prepared.base)
+        if is_base_first and (verdict := self.check_base(verifier, prepared.base)):
             return verdict
-        failed_setups = self._set_up(placement.in_place, workspace)
-        if placement.needs_new_workspace(failed_setups):
+        failed_setups = self._set_up(recipe, shell, workspace)
+        if _needs_new_workspace(verifier, prepared, failed_setups):
             self._journal.announce(
                 "setup: starting again in a new workspace, since it fails only with the files of an earlier setup"
             )
@@ -179,12 +174,12 @@ class Preparation:
         verdict = self._report_setup(failed_setups, prepared)
         verdict = verdict or self._find_missing_command(shell, lookup, recipe, prepared)
         if verdict or failed_setups:
-            verdict = self.check_base(placement, prepared.base) or verdict
+            verdict = self.check_base(verifier, prepared.base) or verdict
         if verdict:
             return verdict
         rules = self._write_rules(shell, recipe, is_set_up=not failed_setups)
         notes = self._write_notes(prepared, failed_setups)
-        return self._build_run(placement, workspace, prepared, rules=rules, notes=notes)
+        return self._build_run(verifier, shell, workspace, prepared, rules=rules, notes=notes)
 
     def _check_out(self, replaced: Prepared | None) -> Prepared:
         start = self._job.start
@@ -241,42 +236,18 @@ class Preparation:
             marker=marker_of(job.id),
         )
 
-    def _build_placement(
-        self, workspace: InPlaceWorkspace, shell: Shell, recipe: Recipe, prepared: Prepared
-    ) -> RunPlacement:
-        job = self._job
-        results = Results(Path(job.config.data), is_shared=not job.start.has_foreign_code)
-        in_place = Verifier(recipe=recipe, workspace=workspace, shell=shell, results=results)
-        return self._placement_class(
-            in_place,
-            lambda: self._open_check_workspace(in_place, prepared),
-            prepared=prepared,
-            ignored=IgnoredFiles(self._workspace, job.task.told),
-        )
-
-    def _open_check_workspace(self, in_place: Verifier, prepared: Prepared) -> Verifier:
-        opened = open_check_workspace(
-            self._job, in_place, self._workspace, base=prepared.base, credentials=self._environment.fetch_variables
-        )
-        return self._resources.enter_context(opened)
-
-    def _set_up(self, verifier: Verifier, workspace: InPlaceWorkspace) -> list[CheckResult]:
+    def _set_up(self, recipe: Recipe, shell: Shell, workspace: AgentWorkspace) -> list[CheckResult]:
         """Run setup unless an earlier run's still holds, and return the failures."""
-        if not verifier.recipe.setups:
+        if not recipe.setups:
             return []
-        key = disk.recipe(self._job, verifier.recipe, versions_of(verifier.recipe, verifier.shell.isolation))
-        if earlier := self._workspace.setups.last:
-            workspace.reuse_setup(earlier)
-        failures = []
+        key = disk.recipe(self._job, recipe, versions_of(recipe, shell.isolation))
         if self._workspace.setups.is_current(key):
             self._journal.announce("setup: skipped, since nothing that it depends on has changed")
-        else:
-            self._observations.phase = "setup"
-            with workspace.finishing_setup(lambda: make_installs_editable(verifier, warn=self._journal.warn)):
-                failures = [result for _, result in verifier.set_up()]
-            if not failures:
-                self._workspace.setups.record(key)
-        workspace.record_later_setups(key)
+            return []
+        self._observations.phase = "setup"
+        failures = workspace.set_up(recipe, shell)
+        if not failures:
+            self._workspace.setups.record(key)
         return failures
 
     def _may_repair(self, prepared: Prepared) -> bool:
@@ -313,9 +284,8 @@ class Preparation:
         rules = []
         if self._job.is_quarantined:
             rules.append(_QUARANTINE)
-        is_clean = self._placement_class.is_clean
         rules += describe_recipe(
-            recipe, self._job.start, is_clean=is_clean, is_set_up=is_set_up, check_rounds=self._job.policy.check_rounds
+            recipe, self._job.start, is_set_up=is_set_up, check_rounds=self._job.policy.check_rounds
         )
         rules.append(self._personal.describe_servers())
         rules.append(recipe.instructions)
@@ -338,16 +308,24 @@ class Preparation:
         return "".join(f"\n{note}\n" for note in notes)
 
     def _build_run(
-        self, placement: RunPlacement, workspace: InPlaceWorkspace, prepared: Prepared, *, rules: list[str], notes: str
+        self,
+        verifier: Verifier,
+        shell: Shell,
+        workspace: AgentWorkspace,
+        prepared: Prepared,
+        *,
+        rules: list[str],
+        notes: str,
     ) -> PreparedRun:
         task = self._job.task
         target = self._merged_target or Target(self._job, self._git, prepared, warn=self._journal.warn)
         checks = RunChecks(
             self._job,
-            placement,
+            verifier,
             self._journal,
             base_of=lambda commit: target.fork_of(commit, str(self._observations.base_commit)),
-            merge_of=lambda commit: target.merge(commit, placement.in_place.shell),
+            merge_of=lambda commit: target.merge(commit, shell),
+            list_ignored=workspace.list_ignored,
         )
         self._workspace.name_default_branch(target.name, prepared.base)
         self._job.files.sections.write_text(" ".join([*task.sections, *map(section_key, rules)]))
@@ -357,29 +335,39 @@ class Preparation:
             news=insert_rules(task.news or task.prompt, new_rules) + notes,
             prepared=prepared,
             workspace=workspace,
-            verifier=placement.in_place,
-            placement=placement,
+            shell=shell,
+            verifier=verifier,
             target=target,
             checks=checks,
-            lookahead=self._look_ahead(placement.preferred, target, prepared),
+            lookahead=self._look_ahead(verifier, target, prepared),
         )
 
     def _look_ahead(self, verifier: Verifier, target: Target, prepared: Prepared) -> Lookahead | None:
         """Get the check workspace ready, in the background if it can run beside the agent."""
-        if self._job.begins_with_checks or not (verifier.workspace.is_clean and verifier.recipe.checks):
+        if self._job.begins_with_checks or not verifier.recipe.checks:
             return None
         if not verifier.shell.isolation.keeps_apart:
             if prepared.commit == prepared.base_commit:
                 with suppress(OSError):  # the check gets the same error, and reports it
                     verifier.warm_caches(prepared.base_commit)
             return None
-        compared = None
-        if self._job.policy.evidence:
-            compared = (target.last_tip or target.fork_of(prepared.commit, prepared.base_commit)).commit
+        compared = (target.last_tip or target.fork_of(prepared.commit, prepared.base_commit)).commit
         required = self._name_base(prepared.base) if self._job.needs_working_base else None
         lookahead = Lookahead(verifier, prepared, compared=compared, required=required)
         self._resources.callback(lookahead.cancel)
         return lookahead
+
+
+def _needs_new_workspace(verifier: Verifier, prepared: Prepared, failed_setups: list[CheckResult]) -> bool:
+    """Whether setup fails only over an earlier run's files. No clean checkout can show an unfinished merge."""
+    if not prepared.is_warm or prepared.conflict:
+        return False
+    if not any(result.is_setup_error for result in failed_setups):
+        return False
+    with suppress(OSError):
+        verifier.workspace.checkout(prepared.commit, verifier.recipe)
+        return verifier.workspace.is_set_up or not verifier.set_up("a clean checkout")
+    return False
 
 
 def _find_obstacle(shell: Shell, lookup: CommandLookup, recipe: Recipe) -> str | None:

@@ -30,12 +30,12 @@ _SET_UP = "The project's dependencies are installed. If you change a manifest, s
 _NOT_SET_UP = "Setup has failed in your workspace, so you may have to install dependencies. Its output is below."
 
 
-def describe_recipe(recipe: Recipe, start: Start, *, is_clean: bool, is_set_up: bool, check_rounds: int) -> list[str]:
+def describe_recipe(recipe: Recipe, start: Start, *, is_set_up: bool, check_rounds: int) -> list[str]:
     """Return sentences for the agent's prompt."""
     sentences = []
     writes_code = not (start.is_review or start.is_planning)
     if recipe.checks:
-        sentences.append(_describe_checks(recipe, start, is_clean=is_clean))
+        sentences.append(_describe_checks(recipe, start))
         if writes_code:
             sentences.append(_JUST_COMPLETE if check_rounds > 1 else _VERIFY)
             sentences.append(_NAME_TESTS)
@@ -66,7 +66,7 @@ def _describe_preview(preview: Preview) -> str:
     return f"{text} Postroom logs in with `{login}`, except for a page such as `{ANONYMOUS}{SEPARATOR}/signup`."
 
 
-def _describe_checks(recipe: Recipe, start: Start, *, is_clean: bool) -> str:
+def _describe_checks(recipe: Recipe, start: Start) -> str:
     commands = []
     for check in recipe.checks:
         script = without_report(check.command)
@@ -88,7 +88,7 @@ def _describe_checks(recipe: Recipe, start: Start, *, is_clean: bool) -> str:
     if start.may_answer:
         sentence = f"If you change files, {listed} must pass afterwards."
     sentence += " As an exception, Postroom may excuse failures that were there before your work."
-    return sentence + _CLEAN if is_clean else sentence
+    return sentence + _CLEAN
 
 
 def _describe_services(recipe: Recipe) -> list[str]:

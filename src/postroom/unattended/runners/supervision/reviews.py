@@ -17,8 +17,8 @@ class PullRequestReview:
         """Run the earlier tests, and add the review's task to the prompt. The checks must have run."""
         self._observations = journal.observations
         self._report = self._observations.evidence
-        reproducer = Reproducer(run.checks.checked(run.prepared.commit), run.placement.clean)
-        self.session = ReviewSession(reproducer, run.verifier.shell, job.task.open_findings)
+        reproducer = Reproducer(run.checks.checked(run.prepared.commit), run.verifier)
+        self.session = ReviewSession(reproducer, run.shell, job.task.open_findings)
         rules = self.session.list_rules()
         earlier = task.describe_earlier(self.session.earlier)
         run.prompt = insert_rules(run.prompt, rules) + earlier

@@ -14,10 +14,10 @@ from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
 from postroom.unattended.runners.job import Directive, Job
 from postroom.unattended.runners.supervision import briefing
+from postroom.unattended.runners.supervision.agent_workspace import describe_unsaved
 from postroom.unattended.runners.supervision.conversation import AgentConversation
 from postroom.unattended.runners.supervision.earlier_steps import EarlierSteps
 from postroom.unattended.runners.supervision.heartbeat import Heartbeat
-from postroom.unattended.runners.supervision.in_place import describe_unsaved
 from postroom.unattended.runners.supervision.inspection import Inspector
 from postroom.unattended.runners.supervision.interim import InterimReports
 from postroom.unattended.runners.supervision.journal import Journal
@@ -168,7 +168,7 @@ class Steps:
         return saved
 
     def _save_for_checks(self, message: str = "") -> Saved:
-        """Save, and make that the commit to which the workspace returns after checking others."""
+        """Save, and remember the commit, so that the next turn's work can be told from it."""
         saved = self.save(message)
         self._run.workspace.saved_commit = saved.commit
         return saved
@@ -188,9 +188,9 @@ class Steps:
         lookahead.wait(self._journal)
         if lookahead.breakage:
             self._journal.announce(f"the base is broken: {lookahead.breakage}")
-            self._journal.write(self._run.placement.clean.stored(lookahead.required.commit).output)
+            self._journal.write(self._run.verifier.stored(lookahead.required.commit).output)
             return awaiting_repair(self.job, lookahead.breakage)
-        return self._preparation.check_base(self._run.placement, lookahead.required.commit) or verdict
+        return self._preparation.check_base(self._run.verifier, lookahead.required.commit) or verdict
 
     def _perform(self, step: Step) -> StepResult:
         match step:
@@ -220,7 +220,7 @@ class Steps:
         self._interim = InterimReports(self.job, run, self.workspace, self._journal)
         if not self.job.start.is_review:
             self._work_review.hand_over(run)
-        return Ready(has_checks=bool(run.verifier.recipe.checks), is_known_program=self._program.is_known)
+        return Ready(has_checks=bool(run.recipe.checks), is_known_program=self._program.is_known)
 
     def _run_agent_turn(self, feedback: str) -> TurnResult | Verdict:
         observations = self._observations
@@ -228,10 +228,10 @@ class Steps:
         observations.rounds += 1
         is_review = self.job.start.is_review
         self.has_unsaved_work = not is_review
-        if observations.rounds > 1 or self._run.verifier.recipe.setups:
+        if observations.rounds > 1 or self._run.recipe.setups:
             self._journal.announce(f"round {observations.rounds}")
         earlier_proposals = self._heartbeat.directive.proposals
-        self._run.placement.ignored.begin_turn()
+        self._run.workspace.begin_turn()
         try:
             with self._pull_review.session.serving() if self._pull_review else self._interim.serving():
                 turn = self._take_turn(feedback)
@@ -282,12 +282,12 @@ class Steps:
     def _take_turn(self, feedback: str) -> Turn:
         """Give the agent a turn. It goes on without a service that fails here and works on the base."""
         run = self._run
-        recipe = run.verifier.recipe
+        recipe = run.recipe
         proposals = self._heartbeat.directive.proposals
         notes = ""
         while True:
             turn = self._conversation.ask_agent(
-                self._pull_review.session.shell if self._pull_review else run.verifier.shell,
+                self._pull_review.session.shell if self._pull_review else run.shell,
                 recipe,
                 run.workspace,
                 resumed=(feedback or run.news) + notes,
@@ -307,23 +307,29 @@ class Steps:
             recipe = remaining
 
     def _may_repair_services(self) -> bool:
-        return self.job.start.accepts_broken_base or self._run.placement.services_work_on_base()
+        return self.job.start.accepts_broken_base or self._services_work_on_base()
+
+    def _services_work_on_base(self) -> bool:
+        """Whether the base gets through its checks with all services. No stored result can tell that."""
+        run = self._run
+        only = {check.name: () for check in run.recipe.checks if check.services}
+        verification = run.verifier.run(run.prepared.base, name="the base", only=only)
+        return all(result.step in ("prepare", "check") for result in verification.results.values())
 
     def _run_person_turn(self, problem: str) -> TurnResult:
         """Let the person work and decide. They may also edit from outside, so save before and after each question."""
         assert self._person
         observations = self._observations
         run = self._run
-        shell = run.verifier.shell
+        shell = run.shell
         observations.session = self.job.task.session
         observations.phase = "person"
         self.has_unsaved_work = True
-        run.workspace.is_used_by_person = True
-        run.placement.ignored.begin_turn()
+        run.workspace.begin_turn()
         decision = self._person.decide(shell, problem) if problem else Decision("open")
         while decision.choice in ("open", "shell"):
             with self._journal.timeline.step("the person's turn"):
-                self._person.work(shell, run.verifier.recipe, run.workspace, wants_shell=decision.choice == "shell")
+                self._person.work(shell, run.recipe, run.workspace, wants_shell=decision.choice == "shell")
             self._save_for_checks()
             observations.phase = "person"
             self.has_unsaved_work = True
@@ -355,13 +361,13 @@ class Steps:
         run.checks.merge(commit)
         verification = run.checks.run(commit, keep_edits=keep_edits)
         suspects_base = self.job.needs_working_base and find_breakage(verification)
-        if suspects_base and (verdict := self._preparation.recheck_base(run.placement)):
+        if suspects_base and (verdict := self._preparation.recheck_base(run.verifier)):
             self.has_unsaved_work = keep_edits and bool(verification.edits)
             return verdict
         unmet = verification.unmet
         if unmet and not (unmet.step == "service" and self._may_repair_services()):
             return obstructed(unmet.reason, output=unmet.command.tail)
-        if keep_edits and (verification.edits or not run.placement.is_clean):
+        if keep_edits and verification.edits:
             saved = self._save_for_checks("Apply the changes made by the check")
             if saved.commit != commit:
                 run.workspace.note_edits(commit, saved.commit)
@@ -369,8 +375,6 @@ class Steps:
         elif verification.edits:
             self._journal.warn([describe_unsaved("check", verification.edits)])
         verified = run.checks.judge(commit)
-        if verified.objection:
-            self._restore_saved_commit()
         return replace(verified, was_seen=self._interim.has_seen_failure(commit))
 
     def _observe(self) -> Observed | Verdict:
@@ -382,12 +386,11 @@ class Steps:
             return Observed()
         observations.commit = commit
         observations.base_commit = run.prepared.base_commit
-        verified = self._verify(keep_edits=False) if run.verifier.recipe.checks else Verified()
+        verified = self._verify(keep_edits=False) if run.recipe.checks else Verified()
         if isinstance(verified, Verdict):
             return verified
         if isinstance(verified, Verified) and not verified.objection:
             run.checks.gather_evidence(commit)
-            self._restore_saved_commit()
         if not observations.rounds:
             base = run.target.fork_of(commit, run.prepared.base_commit)
             observations.base_commit = base.commit
@@ -408,7 +411,6 @@ class Steps:
         commit = str(self._observations.commit)
         findings = checks.caused_by_agent(commit, checks.gather_evidence(commit))
         lost_work = self._earlier_steps.inspect(self._run)
-        self._restore_saved_commit()
         inspector = Inspector(self.job, self._journal, self.workspace.source)
         remarks = inspector.inspect(findings, description, seen=self._interim.seen_findings)
         if review_remarks := self._work_review.inspect(self._run, description):
@@ -424,20 +426,9 @@ class Steps:
             paths = self.job.task.screenshots
         if not paths:
             return
-        if not self._run.verifier.recipe.preview:
+        if not self._run.recipe.preview:
             self._journal.warn(
                 ["No screenshots were taken, since neither the runner nor .postroom.toml has a preview."]
             )
         elif self._observations.branch:
             self._run.checks.take_screenshots(str(commit), paths)
-
-    def _restore_saved_commit(self) -> None:
-        """Give the agent its files back, with an environment that fits them."""
-        workspace = self._run.workspace
-        verifier = self._run.verifier
-        if not workspace.has_temporary_checkout:
-            return
-        workspace.checkout(workspace.saved_commit, verifier.recipe)
-        if not workspace.is_set_up:
-            failures = verifier.set_up()
-            self._journal.warn([f"In the agent's workspace, {failure.reason}." for _, failure in failures])

@@ -74,7 +74,7 @@ class WorkReview:
         tests = []
         with suppress(OSError):  # the checks get the same error, and report it
             untested = None if is_own else old
-            tests = handover.list_forgotten_tests(review.findings, run.placement.clean, old=untested, new=new)
+            tests = handover.list_forgotten_tests(review.findings, run.verifier, old=untested, new=new)
             for test in tests:
                 UntrustedFolder(self._workspace.folder).write(test.path, test.source.encode())
         return bool(tests)
@@ -107,7 +107,7 @@ class WorkReview:
     def _repeat_tests(self, run: PreparedRun) -> None:
         tree = self._git.tree_of(self._commit)
         if self._review.findings and tree != self._review.tested_tree:
-            reproducer = Reproducer(run.checks.checked(self._commit), run.placement.clean)
+            reproducer = Reproducer(run.checks.checked(self._commit), run.verifier)
             current = findings.repeat(self._review.findings, reproducer)
             self._review = replace(self._review, findings=current, tested_tree=tree)
 
@@ -157,7 +157,7 @@ class WorkReview:
         reviewer = Reviewer(
             program, Budget(budget_usd, policy.time_limit_s / 60), on_usage=self._conversation.note_usage
         )
-        reproducer = Reproducer(run.checks.checked(self._commit), run.placement.clean)
+        reproducer = Reproducer(run.checks.checked(self._commit), run.verifier)
         earlier = [finding for finding in self._review.findings if finding.kind not in _ABOUT_ONE_REVIEW]
         material = self._write_material(run, description)
         try:

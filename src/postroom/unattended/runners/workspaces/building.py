@@ -104,7 +104,6 @@ class WorkspaceBuilder:
             refs = inner.files.refs()
             state.known += [refs.head, *refs.named.values()]
             state.objects.append(str(inner.source.git_dir / "objects"))
-        state.setup_inputs = leftover.setup_inputs if leftover else []
         if leftover:
             state.environments = sorted(clone.relative(leftover.sweep()))
             state.copied = leftover.copied

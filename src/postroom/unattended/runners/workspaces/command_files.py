@@ -1,4 +1,4 @@
-"""Tell the files that setup and checks write from the agent's work."""
+"""Tell the files that setup and `prepare` write from the agent's work."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -28,16 +28,15 @@ class CommandFiles:
         state.unsaved += copy_edits.find(self.clone.folder, state)
         state.write(self.state_file)
 
-    def end(self, *, keep_edits: bool, is_shared: bool) -> list[str]:
+    def end(self, *, is_shared: bool) -> list[str]:
         """Leave the command's files out of saves until the agent writes or stages them, and return the new ones.
 
-        With `keep_edits`, its changes to tracked files count as work. If the folder `is_shared` with processes that
-        still run, its git directory is only read.
+        If the folder `is_shared` with processes that still run, its git directory is only read.
         """
         state = self.load()
         if not is_shared:
             self.clone.reclaim()
-        unstaged = generated.Unstaged(is_shared=is_shared).search(self.clone, tracked=not keep_edits)
+        unstaged = generated.Unstaged(is_shared=is_shared).search(self.clone)
         state.environments = sorted({*state.environments, *self.clone.relative(unstaged.environments)})
         omitted = tuple(f"{path}/" for path in state.omitted)
         paths = self.clone.relative(unstaged.files) - {*state.generated, *state.unsaved}

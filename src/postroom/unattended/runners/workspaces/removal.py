@@ -86,7 +86,6 @@ class Removal:
             copied=saver.state.copied,
             environments=saver.state.environments,
             setup=saver.state.setup,
-            setup_inputs=saver.state.setup_inputs,
             scratch=saver.scratch,
         )
 

@@ -1,6 +1,6 @@
 """The records of setup in an agent's workspace, with which the next agent can start there at once.
 
-No verdict relies on this alone: before a check, `verify.environment.setups.reason_to_repeat` decides.
+No verdict relies on them, since the checks have their own workspace and setup.
 """
 
 import os
@@ -68,65 +68,30 @@ class SetupRecords:
     def times(self) -> SetupTimes:
         return SetupTimes(self.state_file.with_name("setup-times"))
 
-    @property
-    def last(self) -> Setup | None:
-        return self.load().setup
-
-    @property
-    def inputs(self) -> list[str] | None:
-        """The tracked paths that any setup has read in this folder, or None if that is unknown."""
-        return self.load().setup_inputs
-
-    def record_inputs(self, paths: list[str] | None) -> None:
-        state = self.load()
-        state.setup_inputs = paths
-        state.write(self.state_file)
-
     def is_current(self, key: SetupKey) -> bool:
         """Whether an earlier run's setup still holds. If not, it is forgotten: call `record` after a success."""
-        setup = self.last
+        state = self.load()
+        setup = state.setup
         if not setup:
             return False
         is_unchanged = setup["recipe"] == list(key) and is_intact(self.clone, setup)
         if is_unchanged and not _has_other_manifests(self.clone, setup["commit"], key):
             return True
-        self.forget()
+        state.setup = None
+        state.write(self.state_file)
         return False
 
     def record(self, key: SetupKey) -> None:
         """Record the setup that has just succeeded, before the agent's first turn."""
         if self.is_reusable:
             state = self.load()
-            state.setup = self._describe(key, state, state.start)
+            state.setup = self._describe(key, state)
             state.write(self.state_file)
 
-    def record_repeated(self, key: SetupKey, commit: str) -> None:
-        """Record a setup that has just succeeded on a saved commit.
-
-        The next run keeps the files and copies of a record. So none is made if an agent or check may be their author.
-        """
-        if not self.is_reusable:
-            return
-        state = self.load()
-        times = self.times
-        for path in state.generated:
-            status = self.clone.work_tree.stat(path)
-            if not (status and times.is_by_setup(status)):
-                return
-        setup = self._describe(key, state, commit)
-        if setup and not setup["copies"]:
-            state.setup = setup
-            state.write(self.state_file)
-
-    def forget(self) -> None:
-        state = self.load()
-        state.setup = None
-        state.write(self.state_file)
-
-    def _describe(self, key: SetupKey, state: WorkspaceState, commit: str) -> Setup | None:
+    def _describe(self, key: SetupKey, state: WorkspaceState) -> Setup | None:
         """Describe the setup that has just run. None if it saw the manifests of an unfinished merge."""
         clone = self.clone
-        if _has_other_manifests(clone, commit, key):
+        if _has_other_manifests(clone, state.start, key):
             return None
         changed_copies = {}
         for path in state.copied:
@@ -135,7 +100,7 @@ class SetupRecords:
                 changed_copies[path] = original
         return Setup(
             recipe=list(key),
-            commit=commit,
+            commit=state.start,
             files=state.generated,
             environments=[path for path in state.environments if is_environment(clone.folder / path)],
             copies=changed_copies,

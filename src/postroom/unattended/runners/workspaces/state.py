@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TypedDict
 
 from postroom.core.files import write_atomically
+from postroom.core.work import select_fields
 
 
 class Setup(TypedDict):
@@ -44,7 +45,7 @@ class WorkspaceState:
     kept_copies: str = ""
     """The folder with the copied files that the agent has changed."""
     generated: dict[str, str] = field(default_factory=dict)
-    """The stamps of the files that setup, `prepare` and check wrote, by path."""
+    """The stamps of the files that setup and `prepare` wrote, by path."""
     in_command: bool = False
     """Whether such a command has started, and its files are not in `generated` yet."""
     unsaved: list[str] = field(default_factory=list)
@@ -54,10 +55,8 @@ class WorkspaceState:
     snapshots: dict[str, str] = field(default_factory=dict)
     """Commits by tree and parents, so that saving the same files twice makes one commit."""
     environments: list[str] = field(default_factory=list)
-    """The folders of installed packages that setup and check made."""
+    """The folders of installed packages that setup and `prepare` made."""
     setup: Setup | None = None
-    setup_inputs: list[str] | None = None
-    """The tracked paths that any setup has read in this folder, or None if that is unknown."""
     has_ended: bool = False
     """Whether its run is over, so that no later save may move the branch."""
     own_head: str = ""
@@ -76,7 +75,8 @@ class WorkspaceState:
 
     @classmethod
     def read(cls, file: Path) -> "WorkspaceState":
-        return cls(**json.loads(file.read_text()))
+        """Read the state of this or an earlier release."""
+        return cls(**select_fields(cls, json.loads(file.read_text())))
 
     def write(self, file: Path) -> None:
         write_atomically(file, json.dumps(vars(self)))

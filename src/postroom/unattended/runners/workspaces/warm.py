@@ -27,7 +27,6 @@ class Leftover:
     copied: list[str]
     environments: list[str]
     setup: Setup | None
-    setup_inputs: list[str] | None
     scratch: Path
     generated: dict[str, str] = field(default_factory=dict)
     """The stamps of setup's files that stay."""

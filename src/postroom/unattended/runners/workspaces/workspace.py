@@ -248,8 +248,8 @@ class Workspace:
     def begin_command(self, *, is_saved: bool = True) -> None:
         self.command_files.begin(is_saved=is_saved)
 
-    def end_command(self, *, keep_edits: bool = False, is_shared: bool = False) -> list[str]:
-        return self.command_files.end(keep_edits=keep_edits, is_shared=is_shared)
+    def end_command(self, *, is_shared: bool = False) -> list[str]:
+        return self.command_files.end(is_shared=is_shared)
 
     def ignored_files(self, since_ns: int) -> list[str]:
         """Return the ignored files that were modified since a time, without copies, installed packages and caches."""
