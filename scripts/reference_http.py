@@ -14,6 +14,11 @@ NESTED_NOTE = (
     "`/openapi.json` also has the objects that are nested in these. "
     "The [Python reference](python.md#types) explains the fields of todos, plans and messages.\n"
 )
+INTERNAL_NOTE = (
+    "Only Postroom's own checkers and supervisors call these routes, and any release may change them. "
+    "They require the daemon's version in the header `Postroom-Version`, and otherwise answer 409. "
+    "`/openapi.json` marks them with `x-internal`.\n"
+)
 document = create_app(Settings(data=NOWHERE, config=NOWHERE)).openapi()
 schemas: dict[str, Any] = document["components"]["schemas"]
 
@@ -50,7 +55,8 @@ def find_objects() -> list[str]:
     names = set()
     for methods in document["paths"].values():
         for operation in methods.values():
-            names.update(find_schemas(find_answer(operation)))
+            if not operation.get("x-internal"):
+                names.update(find_schemas(find_answer(operation)))
             if operation.get("tags") == ["todos"]:
                 for body in find_schemas(operation.get("requestBody")):
                     names.update(find_schemas(schemas[body]))
@@ -65,7 +71,9 @@ def render() -> str:
             row = describe(method, path, operation)
             parts.setdefault(operation.get("tags", ["state"])[0], []).append(row)
     head = "| Request | Description | Fields | Response |\n| --- | --- | --- | --- |"
+    internal = parts.pop("internal")
     tables = ["\n".join([f"## {name.capitalize()}\n", head, *rows]) for name, rows in parts.items()]
+    tables.append("\n".join(["## Internal\n", INTERNAL_NOTE, head, *internal]))
     objects = [f"| {name.removesuffix(OUTPUT)} | {', '.join(schemas[name]['properties'])} |" for name in find_objects()]
     last = "\n".join(["## Objects\n", NESTED_NOTE, "| Object | Fields |\n| --- | --- |", *objects])
     return "\n\n".join([*tables, last]) + "\n"

@@ -77,13 +77,13 @@ async def test_each_fault_has_a_fix(home: Path, monkeypatch: pytest.MonkeyPatch)
         home.chmod(0o755)
         connect(home, "/old/postroom")
         (home / "bin/tmux").unlink()
-        monkeypatch.setattr(doctor, "version", lambda _: "9")
+        monkeypatch.setattr("postroom.core.version.VERSION", "9")
         monkeypatch.setattr(doctor, "server", lambda: ["/old/postroom", "mcp"])
         code, found = examine(home, path="/nowhere")
     assert code == 1
     wrong = "\n".join(f"{finding['check']}: {finding['what']} > {finding['fix']}" for finding in found)
     for fault in (
-        "version: the daemon is .*, but this command is 9 > postroom serve",
+        "version: the daemon runs .*, but this command is Postroom 9 > postroom serve",
         "work: webhooks from slack are refused: it was signed .* > postroom event list --refused",
         "work: the newest settings are not used: .*gitee.* > correct postroom.toml",
         "sources: forge has never sent anything > postroom source test forge .*ALLOWED_HOST_LIST",

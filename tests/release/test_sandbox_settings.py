@@ -1,8 +1,7 @@
-"""A runner's sandbox keeps every setting between today's processes and those of the real release 0.8."""
+"""A runner's sandbox keeps every setting in the job files of earlier releases."""
 
 import json
 import subprocess
-import sys
 from dataclasses import make_dataclass
 from pathlib import Path
 
@@ -39,28 +38,15 @@ parts = dict(config=config, policy=Policy(), start=Start(), task=Task(), slot=Sl
 job = Job(id="run_1", title="", agent="anna", lease_s=1, workspace="", branch="", **parts)
 job.files.write_job(job)
 """
-READ_JOB = """
-import dataclasses, json, pathlib, sys
-from postroom.runners.job import Job
-
-print(json.dumps(dataclasses.asdict(Job.read(pathlib.Path(sys.argv[1])).config.sandbox_config)))
-"""
-
-
-def run(python, script, *arguments):
-    command = [python, "-I", "-c", script, *map(str, arguments)]
-    return subprocess.run(command, stdout=subprocess.PIPE, check=True, timeout=PATIENCE_S).stdout
 
 
 @pytest.mark.parametrize("isolation", [{"sandbox": True, "wrapper": []}, {"sandbox": False, "wrapper": ["jail"]}])
-@pytest.mark.parametrize("writer", ["0.8", "today"])
-def test_a_job_keeps_its_sandbox_whichever_release_writes_and_reads_it(tmp_path, writer, isolation):
-    pythons = {"0.8": released_python("0.8.0"), "today": sys.executable}
-    run(pythons[writer], WRITE_JOB, tmp_path, json.dumps(SETTINGS | isolation))
+def test_a_job_of_the_real_release_0_8_keeps_its_sandbox(tmp_path, isolation):
+    command = [released_python("0.8.0"), "-I", "-c", WRITE_JOB, tmp_path, json.dumps(SETTINGS | isolation)]
+    subprocess.run(command, check=True, timeout=PATIENCE_S)
     file = RunFiles(tmp_path, "run_1").job
     expected = SETTINGS | isolation | {"data": str(tmp_path), "private": ["/token"]}
 
-    assert json.loads(run(pythons["0.8"], READ_JOB, file)) == expected
     assert Job.read(file).config.sandbox_config == SandboxConfig(**expected)
 
 

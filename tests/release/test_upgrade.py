@@ -1,4 +1,4 @@
-"""Work that a real earlier release has begun goes on to its merge, with the same settings and programs."""
+"""Work that a real earlier release has begun goes on to its merge, with that release's settings and programs."""
 
 import os
 import subprocess
@@ -50,7 +50,7 @@ def set_up(data, gitea, python, version):
 @pytest.mark.parametrize(("version", "database_url"), CASES, indirect=["database_url"])
 def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, version, tmp_path):
     set_up(tmp_path, gitea, python := released_python(version), version)
-    settings, name = (tmp_path / "postroom.toml").read_text(), gitea.name.replace("/", "-")
+    name = gitea.name.replace("/", "-")
     reviewed, asked = (gitea.open_issue(body=body) for body in ("The cart is empty", "The basket is wrong"))
 
     def poll():
@@ -95,4 +95,3 @@ def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, versio
     assert [len(said(gitea, each)) for each in (reviewed, asked, pull.ref)] == [0, 1, 1]
     assert [status(gitea, each).count(STATUS_MARKER) for each in (reviewed, asked)] == [1, 1]
     assert [gitea.read("main", each) for each in ("cart", "basket")] == ["apples\npears\n", "plums\n"]
-    assert (tmp_path / "postroom.toml").read_text() == settings

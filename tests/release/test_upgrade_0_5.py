@@ -70,7 +70,6 @@ def test_a_part_in_review_keeps_its_evidence_and_leads_to_the_next(gitea, databa
     require("chromium")
     python = released_python("0.5.0")
     set_up(tmp_path, tmp_path_factory.mktemp("bin") / "agent", gitea, python)
-    settings = (tmp_path / "postroom.toml").read_text()
     name = gitea.name.replace("/", "-")
     issue = gitea.open_issue(body="Add apples, and more fruit later")
     gitea.label(issue)
@@ -108,4 +107,3 @@ def test_a_part_in_review_keeps_its_evidence_and_leads_to_the_next(gitea, databa
         assert admin.request("GET", "/v1/status")["problems"] == []
 
     assert gitea.read("main", "index.html").split() == ["Shop", "apples", "pears", "plums"]
-    assert (tmp_path / "postroom.toml").read_text() == settings

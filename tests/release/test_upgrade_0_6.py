@@ -109,4 +109,3 @@ def test_a_review_goes_on_with_the_provisional_recipe_which_then_gives_way(gitea
         assert run["check_command"] == "node --test"
 
     assert "pears" in gitea.read("main", "cart.js")
-    assert (tmp_path / "postroom.toml").read_text() == settings

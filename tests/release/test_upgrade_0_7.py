@@ -1,4 +1,4 @@
-"""What the real release 0.7 has begun goes on after an upgrade in place, with its settings, plugin and programs."""
+"""What the real release 0.7 has begun goes on after an upgrade in place, with its settings and programs."""
 
 import json
 import os
@@ -9,8 +9,7 @@ import pytest
 
 from patience import PATIENCE_S
 from release.upgrading import Installation, daemon, merge, status
-from system.user import User
-from terminal.checker.support import Agent, feature, make_shop
+from terminal.checker.support import Agent, make_shop
 from unattended.issues.feedback.waiting import wait_for, wait_for_update
 
 pytestmark = [pytest.mark.journey, pytest.mark.matrix, pytest.mark.no_tables]
@@ -127,59 +126,3 @@ def test_a_pull_request_in_review_goes_on_with_the_rest_of_its_budget(
 
     assert [float(budget) for budget in (tmp_path / "budgets").read_text().split()] == [10, 6]
     assert gitea.read("main", "cart") == "apples\npears\n"
-    assert (data / "postroom.toml").read_text() == settings
-
-
-def test_verify_remembers_its_recipe(installation, variables, tmp_path):
-    shop = tmp_path / "shop"
-    shop.mkdir()
-    (shop / "Makefile").write_text("test:\n\tgrep -q apples cart\n")
-    (shop / "cart").write_text("apples\n")
-    commit = "git add .; git -c user.name=tester -c user.email=tester@example.com commit -qm Change"
-    run(f"git init -qb main; {commit}; git switch -qc pears; echo pears >> cart; {commit}", shop, variables)
-    assert "Looking for the checks" in run("postroom verify --no-sandbox", shop, variables)
-
-    installation.upgrade()
-
-    output = run("postroom verify --no-sandbox", shop, variables)
-    assert "Looking for the checks" not in output
-    assert "✅ make test" in output
-
-
-@pytest.mark.agents
-@pytest.mark.parametrize("is_restarted", [False, True], ids=["running", "restarted"])
-def test_claude_code_goes_on_with_the_plugin_of_the_release(installation, is_restarted, tmp_path, request):
-    user = User(tmp_path / "home")
-    request.addfinalizer(user.close)
-    make_shop(user.home.shop)
-    user.home.environment["PATH"] = f"{installation.bin}:{user.home.environment['PATH']}"
-    data = user.folder / "data"
-    launch = (
-        "postroom run --name ann -- claude --permission-mode default --allowedTools Bash,mcp__plugin_postroom_postroom"
-    )
-    claim = ("claim_next", {"wait_s": 0})
-    finish = [("Bash", {"command": feature("tax")}), ("complete", {"id": "$td", "lease_id": "$ls"}), "It is built."]
-    user.model.script = [claim, "Which rate?", "I wait for the rate.", *finish]  # a hook reminds it of its todo
-
-    with daemon(data, "", python=installation.python) as admin:
-        user.home.run("postroom setup claude")
-        pane = user.open(launch)
-        wait_for(lambda: [agent["status"] for agent in user.ask("agents")] == ["is idle"])
-        todo = admin.create("inbox", "Tax")
-        user.see(pane, "I wait for the rate.")
-    plugin = {file: file.read_bytes() for file in (data / "plugins").rglob("*.json")}
-
-    installation.upgrade()
-
-    with daemon(data, "", python=installation.python) as admin:
-        if is_restarted:
-            user.find_program(pane).kill()
-            wait_for(lambda: admin.get(todo.id).state == "pending")
-            user.model.script = [claim, *finish]
-            user.open(launch)
-        else:
-            user.wake("ann", "The rate is 19 percent.")
-        wait_for(lambda: admin.get(todo.id).state == "done")
-        assert admin.get(todo.id).owner == "ann"
-        assert admin.request("GET", "/v1/status")["problems"] == []
-    assert {file: file.read_bytes() for file in plugin} == plugin

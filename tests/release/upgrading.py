@@ -24,17 +24,10 @@ class Installation:
         command.chmod(0o755)
 
     def upgrade(self):
-        self._uninstall()
-        (self._packages / "postroom").symlink_to(ROOT / "src/postroom")
-
-    def install(self, wheel):
-        """Upgrade to a wheel. Unlike `src/`, it has the files that running processes need at their old paths."""
-        self._uninstall()
-        shutil.unpack_archive(wheel, self._packages, "zip")
-
-    def _uninstall(self):
+        """Replace the release with today's code. The version then comes from the environment of the tests."""
         for folder in self._packages.glob("postroom*"):
             shutil.rmtree(folder)
+        (self._packages / "postroom").symlink_to(ROOT / "src/postroom")
 
 
 @contextmanager

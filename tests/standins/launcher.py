@@ -11,7 +11,8 @@ from pathlib import Path
 from patience import PATIENCE_S
 from postroom.checking.verify.evidence.model import Finding
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
-from postroom.core.request import call_daemon
+from postroom.core.request import call_with_headers
+from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.errors import Unavailable
 from postroom.git.repository import DOMAIN
 from postroom.unattended.runners.job import Directive, Job, RunFiles
@@ -119,7 +120,8 @@ class _Run:
     def _post(self, path, body):
         """Return None if the daemon has gone, as it does at the end of a test."""
         try:
-            return call_daemon(self._daemon, "POST", f"/v1/runs/{self._job.id}{path}", body)
+            headers = {VERSION_HEADER: VERSION}
+            return call_with_headers(self._daemon, headers, "POST", f"/v1/runs/{self._job.id}{path}", body, {})
         except Unavailable:
             return None
 

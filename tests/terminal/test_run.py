@@ -21,7 +21,6 @@ from postroom.cli import background, init, service_environment, service_unit
 from postroom.core import caller
 from postroom.core.process import read_process
 from postroom.core.settings_loader import load
-from postroom.errors import Invalid
 from postroom.terminal.launching import agent, consent, launch_options
 from processes import wait_until
 
@@ -49,6 +48,7 @@ def outside(monkeypatch):
     outside = Mock()
     outside.call.return_value = {"name": "shop", "adapter": None}
     monkeypatch.setattr(agent, "call", outside.call)
+    monkeypatch.setattr(agent, "require_same_daemon", outside.require_same_daemon)
     monkeypatch.setattr(os, "execv", outside.execv)
     monkeypatch.setattr(background, "_spawn", outside.spawn)
     monkeypatch.setattr(background, "is_answering", lambda: outside.spawn.called)
@@ -193,12 +193,6 @@ def test_a_repository_without_a_commit_is_refused(variables, outside, tmp_path, 
     result = launch(variables, f"--yes --name ann {option} -- claude")
     assert f"{option.partition('=')[0]} needs a commit" in result.stderr
     assert not outside.mock_calls
-
-
-def test_an_older_daemon_is_not_told_about_tools(variables, outside):
-    outside.call.side_effect = [Invalid("unknown field", field="has_tools"), outside.call.return_value]
-    assert launch(variables, "--yes claude").returncode == 0
-    assert "has_tools" not in outside.call.call_args.args[2]
 
 
 def test_a_remote_daemon_is_not_doubled(variables, outside):

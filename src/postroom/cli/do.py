@@ -160,9 +160,7 @@ class _Watch:
         return "starting" if is_free else f"queued, while {self._runner} {agents[0]['state'] if agents else 'is gone'}"
 
     def _answer(self, question: str) -> None:
-        topic = None
-        with suppress(NotFound):  # a daemon of an earlier release
-            topic = _get(f"/v1/todos/{self._id}/gate")
+        topic = _get(f"/v1/todos/{self._id}/gate")
         heading = f"Postroom needs your approval of {topic}" if topic else "The agent asks"
         click.echo(f"\n{heading}:\n{output.indent(question)}\n", err=True)
         if not sys.stdin.isatty():

@@ -10,7 +10,6 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import UTC, datetime
-from importlib.metadata import version
 from threading import Thread
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -23,6 +22,7 @@ from postroom.cli.polls import summarize
 from postroom.cli.runner import list_visible_runners
 from postroom.core.address import data_folder, find_daemon
 from postroom.core.request import call
+from postroom.core.version import RESTART_DAEMON, VERSION, find_mismatch
 from postroom.terminal.setup.agent_programs import GONE, PROGRAMS, describe, server
 
 if TYPE_CHECKING:
@@ -62,9 +62,8 @@ def daemon() -> Iterator[Finding]:
 def status() -> Iterator[Finding]:
     """Ask the daemon how it is, and what is stuck."""
     said = call("GET", "/v1/status")
-    mine, its = version("postroom"), said["version"]
-    same = f"daemon and command are both {mine}" if mine == its else f"the daemon is {its}, but this command is {mine}"
-    yield Finding("version", mine == its, same, "postroom serve # after you have ended the old one")
+    mismatch = find_mismatch(said["version"], they="the daemon", we="this command")
+    yield Finding("version", not mismatch, mismatch or f"daemon and command are both {VERSION}", RESTART_DAEMON)
     yield Finding("database", not said["fault"], said["fault"] or "it can be read and written", "postroom config")
     apart = abs((datetime.now(UTC) - datetime.fromisoformat(said["now"])).total_seconds())
     yield Finding("clock", apart < MOST_APART_S, f"this machine and the database differ by {apart:.0f} s", SET_CLOCK)

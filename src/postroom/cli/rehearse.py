@@ -23,21 +23,21 @@ _ENDINGS = (signal.SIGTERM, signal.SIGHUP)
     type=click.Path(dir_okay=False, path_type=Path),
     help="Write the requests and answers to this file, without tokens or people's text.",
 )
-@click.option("--ignore-webhooks", is_flag=True, help="Set the failed status even if a webhook may report it.")
+@click.option(
+    "--ignore-webhooks", is_flag=True, expose_value=False, help="Has no effect: the failed status is always set."
+)
 @click.option("--token-file", metavar="FILE", help="Read the forge token from this file.")
 @click.option("--forge", type=click.Choice(list(KINDS), case_sensitive=False), help="Skip detecting the forge.")
 @click.option("--url", help="The forge's web address, if the git remote does not reveal it.")
 @click.option("--remote", metavar="NAME", help="The git remote that has the issues, such as a fork's upstream.")
-def rehearse(yes: bool, report: Path | None, ignore_webhooks: bool, **flags: Any) -> int:
+def rehearse(yes: bool, report: Path | None, **flags: Any) -> int:
     """Test the steps from label to pull request, without a model.
 
     After you confirm, this opens and labels an issue on your forge. A script acts as the agent: it opens a pull
     request, and responds to a comment and to a failed status. Both are then closed, and nothing is merged.
     The exit code is 1 if a step fails, or if the token is not enough for Postroom.
     """
-    return _perform(
-        Rehearsal(dialog=Terminal(yes=yes), report=report, ignores_webhooks=ignore_webhooks), Options(**flags)
-    )
+    return _perform(Rehearsal(dialog=Terminal(yes=yes), report=report), Options(**flags))
 
 
 def offer(terminal: Terminal) -> None:

@@ -13,6 +13,7 @@ from postroom.cli.command import Command, Group, WrongUsage
 from postroom.cli.team_options import GivenOptions, choose_options, refuse_what_cannot_work
 from postroom.core.address import find_daemon
 from postroom.core.console import say
+from postroom.core.version import require_same_daemon
 from postroom.errors import Conflict, Invalid, NotFound, PostroomError, TooLarge
 from postroom.terminal.checker.launch import require_repository
 from postroom.terminal.launching import consent
@@ -99,6 +100,7 @@ def start(
     consent.obtain_for_team(programs.pop() if len(programs) == 1 else None, yes=yes)
     if uses_local_daemon() and (daemon_report := background.start()):
         say(daemon_report)
+    require_same_daemon()
 
     with lock_team(clone.main_folder) as record:
         record = record or Team(clone=str(clone.main_folder), options=options)

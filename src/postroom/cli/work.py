@@ -9,7 +9,7 @@ if TYPE_CHECKING:
 
 
 def read_work(holder: dict[str, Any]) -> "Work | None":
-    """Return the work of a todo, a step or an agent. Daemons up to 0.7 send none."""
+    """Return the work of a todo, a step or an agent."""
     if not holder.get("work"):
         return None
     from postroom.core.work import Work  # few todos have any, and dataclasses are slow to import

@@ -10,8 +10,6 @@ Kind = Literal["start", "completion", "verify"]
 """Record the files at a claim, judge a proposed completion, or report on the files for the `verify` tool."""
 MARKER = "POSTROOM_CHECKER"
 """The variable in which the processes of a check have their checker's id."""
-PROTOCOL = 2
-"""The version of what a checker sends. A daemon refuses a checker with a later one, whose answers it could not read."""
 Activity = Literal["running", "behind_agent", "behind_local", "behind_other", "behind_limit", "paused"]
 _ACTIVITIES: dict[Activity, str] = {
     "running": "runs ({estimate})",
@@ -112,8 +110,6 @@ class CheckRequest(Lineage):
     """Where the agent has called from, if it has said so."""
     repository: str | None = None
     """The one in which the todo was created."""
-    is_repeated: bool = False
-    """The todo has been sent back before for lack of a predecessor's work. Checkers of release 0.8 read this."""
     starts: list[Start] = field(default_factory=list)
     """Those of all attempts, oldest first."""
     plan_starts: list[Start] = field(default_factory=list)

@@ -66,20 +66,24 @@ def call(method: str, path: str, body: Any = None, **query: Any) -> Any:
 
 def call_daemon(daemon: Daemon, method: str, path: str, body: Any = None, /, **query: Any) -> Any:
     """Like `call`, for a daemon other than the one that the environment names."""
-    return _call(daemon, caller.headers(), method, path, body, query)
+    return call_with_headers(daemon, caller.headers(), method, path, body, query)
 
 
 def call_with_checkout(method: str, path: str, body: Any) -> Any:
     """Like `call`, and say in which folder, branch and commit the caller's work is."""
-    return _call(find_daemon(), caller.headers() | caller.checkout_header(os.getcwd()), method, path, body, {})
+    headers = caller.headers() | caller.checkout_header(os.getcwd())
+    return call_with_headers(find_daemon(), headers, method, path, body, {})
 
 
 def call_anonymously(daemon: Daemon, method: str, path: str, body: Any = None, /, **query: Any) -> Any:
     """Like `call_daemon`, but not as the agent that has started this process."""
-    return _call(daemon._replace(agent=None), {}, method, path, body, query)
+    return call_with_headers(daemon._replace(agent=None), {}, method, path, body, query)
 
 
-def _call(daemon: Daemon, headers: dict[str, str], method: str, path: str, body: Any, query: dict[str, Any]) -> Any:
+def call_with_headers(
+    daemon: Daemon, headers: dict[str, str], method: str, path: str, body: Any, query: dict[str, Any]
+) -> Any:
+    """Send a request with these headers, besides those for the daemon's token and agent."""
     if path.endswith("/"):
         raise Invalid("the id is empty")
     words = urlencode({name: value for name, value in query.items() if value is not None}, doseq=True)

@@ -170,8 +170,7 @@ class Runner(Table):
     arguments: list[str] = []
     """Extra command-line arguments for the program, such as `["--model", "opus"]` or permission flags."""
     protocol: Protocol | None = None
-    """`acp` for the Agent Client Protocol, or `stdin` for a script. By default, the program's name decides, but
-    `gemini`, `copilot` and `qwen` default to `stdin` if you set `arguments`."""
+    """`acp` for the Agent Client Protocol, or `stdin` for a script. By default, the program's name decides."""
     allow_tools: list[Annotated[str, AfterValidator(_check_rule)]] = []
     """What an `acp` program may do when there is no sandbox, such as `edit` and `execute(make *)`."""
     fallback: Annotated[list[Annotated[Fallback, BeforeValidator(_name_program)]], Field(max_length=10)] = []

@@ -9,7 +9,7 @@ from postroom.forges.forge import Forge
 from postroom.forges.http import MAX_PAGES
 from postroom.forges.model import ForgeKind, PullRequest, Ref
 
-Right = Literal["issues", "code", "pulls", "comments", "statuses", "webhooks"]
+Right = Literal["issues", "code", "pulls", "comments", "statuses"]
 
 
 class Person(ABC):
@@ -47,10 +47,6 @@ class Person(ABC):
     async def fail_status(self, pull: PullRequest, *, name: str, description: str) -> None:
         """Give a pull request's head a failed commit status."""
 
-    @abstractmethod
-    async def has_status_webhook(self) -> bool:
-        """Whether a webhook of the repository reports commit statuses. An organisation's or an app's is not seen."""
-
     async def _list(self, path: str) -> list[Any]:
         return await self._http.pages(path, dict, self._forge._page)
 
@@ -62,7 +58,6 @@ class GitHubPerson(Person):
         "pulls": "the scope repo or the permission to write Pull requests",
         "comments": "the scope repo or the permission to write Pull requests",
         "statuses": "write access, and the scope repo or the permission to write Commit statuses",
-        "webhooks": "the role Admin, and the scope repo or the permission to read Webhooks",
     }
     _author_filter: ClassVar[str] = "creator"
 
@@ -87,9 +82,6 @@ class GitHubPerson(Person):
         content = {"state": "failure", "context": name, "description": description}
         await self._http.write("POST", f"statuses/{pull.head_sha}", dict, content)
 
-    async def has_status_webhook(self) -> bool:
-        return any(each["active"] and {"status", "*"} & {*(each["events"] or ())} for each in await self._list("hooks"))
-
 
 class GiteaPerson(GitHubPerson):
     needs: ClassVar[dict[Right, str]] = {
@@ -98,7 +90,6 @@ class GiteaPerson(GitHubPerson):
         "pulls": "the scope write:repository",
         "comments": "the scope write:issue",
         "statuses": "write access, and the scope write:repository",
-        "webhooks": "the role Administrator in the repository",
     }
     _author_filter = "created_by"
 
@@ -129,7 +120,6 @@ class GitLabPerson(Person):
         "pulls": "the role Developer, and the scope api",
         "comments": "the scope api",
         "statuses": "the role Developer, and the scope api",
-        "webhooks": "the role Maintainer",
     }
 
     async def open_issue(self, title: str, body: str) -> Ref:
@@ -152,10 +142,6 @@ class GitLabPerson(Person):
     async def fail_status(self, pull: PullRequest, *, name: str, description: str) -> None:
         content = {"state": "failed", "name": name, "description": description, "ref": pull.head}
         await self._http.write("POST", f"statuses/{pull.head_sha}", dict, content)
-
-    async def has_status_webhook(self) -> bool:
-        """A status becomes a job of a pipeline."""
-        return any(each["pipeline_events"] for each in await self._list("hooks"))
 
 
 PEOPLE: dict[ForgeKind, type[Person]] = {"github": GitHubPerson, "gitlab": GitLabPerson, "gitea": GiteaPerson}

@@ -8,12 +8,8 @@ from postroom.programs import Program, program_for
 
 
 def variants(runner: Runner) -> list[Runner]:
-    """Return the runner's settings as they apply with its `program`, and with each fallback.
-
-    Release 0.3 ran `gemini`, `copilot` and `qwen` as scripts, so `arguments` without a `protocol` are meant for that.
-    """
-    is_script = runner.arguments and not runner.protocol and _protocol(runner.program) == "acp"
-    updates: list[dict[str, Any]] = [{"protocol": "stdin"} if is_script else {}]
+    """Return the runner's settings as they apply with its `program`, and with each fallback."""
+    updates: list[dict[str, Any]] = [{}]
     for fallback in runner.fallback:
         update = dict(fallback)
         update["environment"] = runner.environment | fallback.environment

@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import cache
-from importlib.metadata import version
 
 from fastapi import FastAPI
 from fastapi.responses import Response
@@ -44,6 +43,7 @@ from postroom.core.http.operations import derive_routes
 from postroom.core.http.spool import SpoolResponses
 from postroom.core.machine import store_machine_id
 from postroom.core.settings import Settings
+from postroom.core.version import VERSION
 from postroom.mail.delivery.programs import load_programs
 from postroom.server.collaborators import Collaborators
 from postroom.server.core_services import OPERATIONS
@@ -54,7 +54,6 @@ from postroom.server.reader_responses import RedactForReaders
 from postroom.server.services import Services
 from postroom.sources.settings_file import load_settings_file
 
-VERSION = version("postroom")
 ROUTES = (
     postroom.sources.routes,
     postroom.core.auth.routes,

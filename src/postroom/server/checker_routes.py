@@ -10,11 +10,15 @@ from postroom.core.auth.routes import Caller
 from postroom.core.check_requests import Duties, Start
 from postroom.core.fields import Id
 from postroom.core.http.http import StrictRoute, while_connected
+from postroom.core.http.internal import CallerVersion
 from postroom.core.http.services import services_of
+from postroom.core.version import find_mismatch
+from postroom.errors import Conflict
 from postroom.queue.checks.checkers import Checkers
 from postroom.queue.checks.model import CheckAnswer, CheckerProblem, CheckReport, NewChecker, TurnFailure
 
-router = APIRouter(prefix="/v1/checkers", route_class=StrictRoute, tags=["checkers"])
+router = APIRouter(prefix="/v1/checkers", route_class=StrictRoute)
+_RESTART_AGENT = "quit the agent, and start it again with the daemon's version of Postroom"
 
 
 class WorkReport(CheckReport):
@@ -32,7 +36,22 @@ class Answer(CheckAnswer):
     report: WorkReport | None = None
 
 
-async def _checkers(request: Request) -> Checkers:
+async def _checkers(id: Id, request: Request, caller: Caller, caller_version: CallerVersion = None) -> Checkers:
+    """Return the service to a checker of the daemon's version.
+
+    Another one ends at the refusal, but stays registered. As with any dead checker, no work of its agent gets through.
+    """
+    checkers = services_of(request).find(Checkers)
+    if mismatch := find_mismatch(caller_version, they="the checker", we="the daemon"):
+        await checkers.record_problem(caller, id, CheckerProblem(text=mismatch))
+        raise Conflict(mismatch, hint=_RESTART_AGENT)
+    return checkers
+
+
+async def _checkers_for_launch(request: Request, caller: Caller, caller_version: CallerVersion = None) -> Checkers:
+    """As a dependency, this refuses another version before its body is validated, and after its token."""
+    if mismatch := find_mismatch(caller_version, they="this launch", we="the daemon"):
+        raise Conflict(mismatch, hint=_RESTART_AGENT)
     return services_of(request).find(Checkers)
 
 
@@ -40,7 +59,9 @@ Service = Annotated[Checkers, Depends(_checkers)]
 
 
 @router.post("", status_code=204)
-async def register_checker(new: NewChecker, checkers: Service, caller: Caller) -> None:
+async def register_checker(
+    new: NewChecker, checkers: Annotated[Checkers, Depends(_checkers_for_launch)], caller: Caller
+) -> None:
     """Hold back an agent's completions until this checker has judged them. Called by `postroom run --check`."""
     await checkers.register(caller, new)
 

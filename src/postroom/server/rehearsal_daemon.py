@@ -18,8 +18,7 @@ from postroom.unattended.rehearsal.traffic import Traffic
 class Confined:
     """Overrides a `Forge`, so that no other issue, account or CI takes part.
 
-    The rehearsal's issue is closed, and shown as open. A daemon of release 0.4 without `require_label` starts a run
-    for any label on an open issue.
+    The rehearsal's issue is closed, so that no other daemon takes it, and is shown as open.
     """
 
     rehearsal: ClassVar[Name]

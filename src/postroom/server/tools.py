@@ -1,7 +1,5 @@
 """The MCP server with the tools of all parts."""
 
-from importlib.metadata import version
-
 import postroom.mail.identity.tools
 import postroom.mail.messages.tools
 import postroom.queue.plans.tools
@@ -11,6 +9,7 @@ import postroom.queue.todos.tools
 import postroom.sources.tools
 import postroom.unattended.runners.tools
 from postroom.core.http import mcp
+from postroom.core.version import VERSION
 from postroom.server.run_tools import narrow_for_runs
 
 INSTRUCTIONS = """\
@@ -36,7 +35,7 @@ def build_server() -> mcp.ToolServer:
     return mcp.ToolServer(
         "postroom",
         instructions=INSTRUCTIONS,
-        version=version("postroom"),
+        version=VERSION,
         tools=[mcp.build_tool(tool) for part in TOOLS for tool in part.TOOLS],
         log_level="WARNING",
         subscriptions=False,

@@ -12,6 +12,8 @@ from fastapi import FastAPI
 from mcp_types import Tool
 from starlette.routing import Mount, Route
 
+from postroom.core.version import VERSION, VERSION_HEADER
+
 OPEN = {
     "/health": "says only that the daemon runs",
     "/ready": "says only whether it can do its work",
@@ -85,6 +87,7 @@ def list_calls(app: FastAPI, tools: Sequence[Tool], known: dict[str, Any]) -> It
 async def send(http: httpx2.AsyncClient, call: Call, headers: dict[str, str]) -> tuple[int, str]:
     """Return the status and text of an answer, or only the status if the answer has no end."""
     headers = {"accept": "application/json, text/event-stream", "content-type": "application/json", **headers}
+    headers[VERSION_HEADER] = VERSION
     async with http.stream(call.method, call.path, content=call.body, headers=headers) as answer:
         is_endless = answer.headers.get("content-type", "").startswith("text/event-stream")
         return answer.status_code, "" if is_endless else (await answer.aread()).decode()

@@ -15,6 +15,7 @@ from schemathesis import GenerationMode
 
 from patience import PATIENCE_S
 from postroom.core.address import ADMIN_TOKEN
+from postroom.core.version import VERSION, VERSION_HEADER
 from processes import free_port, serve
 
 NOT_TRIED = {"/v1/stream", "/v1/tokens", "/v1/tokens/{name}"}
@@ -41,7 +42,7 @@ def without_nulls(fields):
 def test_the_document_is_true(database_url: str, tmp_path: Path) -> None:
     port = str(free_port())
     with serve(tmp_path, POSTROOM_PORT=port, POSTROOM_DATABASE=database_url):
-        headers = {"authorization": f"Bearer {(tmp_path / ADMIN_TOKEN).read_text()}"}
+        headers = {"authorization": f"Bearer {(tmp_path / ADMIN_TOKEN).read_text()}", VERSION_HEADER: VERSION}
         schema = schemathesis.openapi.from_url(f"http://127.0.0.1:{port}/openapi.json")
         operations: list[Any] = [found.ok() for found in schema.get_all_operations()]  # type: ignore[union-attr]
         assert len(operations) > 40

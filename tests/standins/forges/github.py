@@ -265,12 +265,6 @@ class GitHubServer(StandIn):
     def delete_label(self, call, name):
         return self.remove_label(call, name)
 
-    @route("GET", "hooks")
-    def list_hooks(self, call):
-        if call.account != "owner":
-            raise refuse(404, "Not Found")
-        return self.page(call, [{"active": True, "events": events} for events in call.repository.hooks])
-
     @route("POST", "statuses/{sha}")
     def create_status(self, call, sha):
         if "statuses" in self.refused or not call.repository.lets_push(call.account):

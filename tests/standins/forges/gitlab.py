@@ -181,12 +181,6 @@ class GitLabServer(StandIn):
     def delete_label(self, call, name):
         return self.remove_label(call, name)
 
-    @route("GET", "hooks")
-    def list_hooks(self, call):
-        if call.account != "owner":
-            raise refuse(403, "403 Forbidden")
-        return self.page(call, [{"pipeline_events": "status" in events} for events in call.repository.hooks])
-
     @route("POST", "statuses/{sha}")
     def create_status(self, call, sha):
         if "statuses" in self.refused or not call.repository.lets_push(call.account):

@@ -117,8 +117,6 @@ class SimulatedRepository(Hosted):
         self.folder = server.folder / f"{self.id}.git"
         self.parent, self.has_issues, self.has_pulls = parent, True, True
         self.pull_policy = "all"
-        self.hooks = []
-        """The events of each webhook, as GitHub names them. Nothing is sent."""
         self._tips, self._moves = {}, {}
         self.store = GitStore.create(self.folder)
         if parent:

@@ -70,6 +70,7 @@ def clone(tmp_path, monkeypatch):
     shop = Shop(tmp_path)
     monkeypatch.setenv("POSTROOM_DATA", str(shop.data))
     monkeypatch.setattr(usage, "ask_daemon", shop.ask_daemon)
+    monkeypatch.setattr(usage, "require_same_daemon", lambda: None)
     return shop
 
 

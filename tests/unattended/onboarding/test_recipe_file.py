@@ -24,8 +24,6 @@ def test_the_file_replaces_the_runners_copy_once_it_is_on_the_base(begin, github
     output, runner = begin({}, "--update", "--write-recipe")
     text = (shop / FILE).read_text()
     assert tomllib.loads(text) == {"setup": "", "check": "make test"}
-    assert "Needs Postroom 0.6" in text
-    assert "needs Postroom 0.6" not in output
     assert recipe_of(Runner(**runner)).summary == "make test"
 
     github.commit("main", {FILE: text.replace("make test", "make -s test")})

@@ -82,7 +82,6 @@ def test_it_passes_after_init_and_reports_nothing_private(kind, daemon, script_d
 
 def test_the_next_one_cleans_up_after_a_kill(github, script_daemon, user):
     script_daemon(github)
-    github.hooks.append(["status"])
     github.server.failing_push = None
     github.label(github.open_issue(), elsewhere := f"postroom-rehearsal-{Name.new().id[:8]}{'0' * 8}")
     with patch.object(Play, "clean_up", AsyncMock(return_value="")):  # a kill skips it
@@ -93,8 +92,6 @@ def test_the_next_one_cleans_up_after_a_kill(github, script_daemon, user):
     code, said = user.run(github, "rehearse", "--yes")
     assert code == 0, said
     assert "also those of 1 interrupted rehearsal" in said
-    assert "failed status: skipped: a webhook reports statuses" in said
-    assert not any(each.name.startswith("postroom") for found in github.statuses.values() for each in found)
     assert [each.ref.number for each in github.find(state="open")] == [1]
     github.label_names.remove(elsewhere)  # a rehearsal that may be under way on another machine has kept it
     assert_is_clean(github, user)
@@ -108,8 +105,7 @@ def test_without_the_right_to_write_issues_the_task_comes_as_a_todo(github, scri
     code, said = user.run(github, "rehearse", "--yes", token="bot")
     assert code == 1
     assert re.search(r"issue: skipped: the token may not create a label[^!]* permission to write Issues", said), said
-    assert passed(said) == ["pull request", "clean-up"], said
-    assert "may not list the webhooks" in said
+    assert passed(said) == ["pull request", "failed status", "clean-up"], said
     assert_is_clean(github, user)
 
 
@@ -131,8 +127,7 @@ def test_a_missing_permission_is_named(gitea, user):
     code, said = user.run(gitea, "rehearse", "--yes", token=token)
     assert code == 1
     assert re.search(r"issue: skipped: the token may not create a label[^!]* the scope write:issue", said), said
-    assert passed(said) == ["pull request", "clean-up"], said
-    assert "may not list the webhooks" in said
+    assert passed(said) == ["pull request", "failed status", "clean-up"], said
     assert_is_clean(gitea, user)
 
 

@@ -176,8 +176,8 @@ async def test_any_other_program_speaks_the_protocol_by_its_arguments(site):
 
 
 @only("qwen")
-async def test_a_runner_of_0_3_with_its_own_arguments_stays_a_script(site):
+async def test_a_program_with_the_protocol_stdin_is_a_script(site):
     site.model.script = [site.shell("echo full > cart"), "It is fixed."]
-    async with site.serving(arguments=["--auth-type", "openai", "--yolo"]):
+    async with site.serving(protocol="stdin", arguments=["--auth-type", "openai", "--yolo"]):
         todo, run = await site.work()
     assert (todo["state"], site.cart(run), run["protocol"], run["session"]) == ("done", "full", "stdin", None)

@@ -7,6 +7,7 @@ import pytest
 
 from engines import on_sqlite
 from patience import PATIENCE_S
+from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.errors import Conflict
 from postroom.unattended.runners.model import StartDecision
 from processes import until
@@ -110,6 +111,7 @@ async def test_costs_add_up_and_limits_hold_until_their_period_ends(rig, limit):
     await rig.configure("touch x" + say("Done"), acts_as="claude", **limit)
     first, second = await rig.create(), await rig.create()
     _, run = await rig.finish(first)
+    rig.boss.http.headers[VERSION_HEADER] = VERSION
     await rig.boss.request("POST", f"/v1/runs/{run.id}", {"outcome": "done", "cost_usd": 0.25})  # a repeated report
     [day] = await rig.boss.request("GET", "/v1/runners/costs")
     assert (day["runs"], day["input_tokens"], day["output_tokens"], day["cost_usd"]) == (1, 100, 10, 0.25)

@@ -6,7 +6,8 @@ from functools import partial
 
 from patience import PATIENCE_S
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
-from postroom.core.request import call_daemon
+from postroom.core.request import call_with_headers
+from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.errors import NotFound
 from postroom.unattended.runners.job import Job, RunFiles
 from postroom.unattended.runners.supervisor import supervise
@@ -37,9 +38,10 @@ class ThreadLauncher:
         connection = partial(self._post, daemon)
         with files.job.open() as lock, files.log.open("ab", buffering=0) as log:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            supervise(Job.read(files.job), environment, log=log, connection=connection, was_killed=False)
+            job = Job.read(files.job)
+            supervise(job, environment, log=log, connection=connection, was_killed=False, daemon_version=VERSION)
 
     def _post(self, daemon, path, body):
         if self._is_closing:
             raise NotFound("the test has ended")
-        return call_daemon(daemon, "POST", path, body)
+        return call_with_headers(daemon, {VERSION_HEADER: VERSION}, "POST", path, body, {})

@@ -5,6 +5,7 @@ from itertools import count
 import pytest
 
 from patience import PATIENCE_S
+from postroom.core.version import VERSION, VERSION_HEADER
 
 COMMIT = "a" * 40
 REPORT = {"findings": [{"kind": "installed_environment"}]}
@@ -86,6 +87,7 @@ async def person(post):
 
 @pytest.fixture
 async def start(post, person):
+    person.http.headers[VERSION_HEADER] = VERSION
     async with AsyncExitStack() as stack:
 
         async def start(name, *, queues=(), checks_turns=False):

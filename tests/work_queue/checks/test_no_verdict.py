@@ -29,7 +29,7 @@ async def test_a_checkers_question_goes_to_the_person(ann, person):
     ("verdict", "report"), [("unchecked", None), ("unchecked", {"findings": []}), ("incomplete", {"findings": []})]
 )
 async def test_an_answer_without_any_run_finishes_nothing(ann, person, verdict, report):
-    """These are the answers of a checker of 0.8 whose files are gone."""
+    """These are the answers of a checker whose files are gone."""
     todo = await person.create("inbox", "X")
     await ann.finish(todo, verdict, report=report, summary="[Errno 2] No such file")
     asked = await person.get(todo)

@@ -22,7 +22,7 @@ async def waiting(ann, person):
     """A todo whose check waits for another agent's."""
     todo = await ann.claim(await person.create("inbox", "X"))
     await ann.propose(todo)
-    assert await list_progress(person) == []  # and so it stays with a checker of release 0.8
+    assert await list_progress(person) == []
     await ann.show(state="behind_agent", holder="bob", ends_at=time.time() + 620)
     return todo
 

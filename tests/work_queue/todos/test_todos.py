@@ -9,6 +9,7 @@ from conftest import Post
 from postroom.client import Client
 from postroom.core.auth.model import Caller
 from postroom.core.db import connect
+from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound
 from postroom.mail.identity.model import Address, Attachment
 from postroom.mail.identity.service import Agents
@@ -163,6 +164,7 @@ async def test_a_clock_that_is_set_ends_no_run_and_lifts_no_limit(
     assert (run.ended_at, await anna.claim_next()) == (None, [])
     await act(anna, todo, "complete")
     await database.run("runners.forget", id="r")
+    anna.http.headers[VERSION_HEADER] = VERSION
     await anna.request("POST", "/v1/runs/r", {"outcome": "done", "branch": "fix"})
     [run] = await post.app.state.runners.list_runs()
     assert (run.outcome, run.branch) == ("done", "fix")

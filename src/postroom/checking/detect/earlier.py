@@ -35,7 +35,7 @@ def _read_learned(steps: TrialSteps) -> TrialOutcome | None:
     """Return what the agent of `postroom verify` has last found in the base's history, and not on another branch."""
     if not steps.request.resumes:
         return None
-    for commit, outcome in RecipeMemory(steps.request.config, steps.recipe).list_all():
+    for commit, outcome in RecipeMemory(steps.request.config).list_all():
         if outcome.is_from_agent and steps.git.resolve(commit) and steps.git.contains(steps.commit, commit):
             return outcome
     return None

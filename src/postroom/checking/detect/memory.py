@@ -3,16 +3,12 @@
 import json
 import time
 from contextlib import suppress
-from dataclasses import fields
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from postroom.checking.detect.journal import recipes_folder
 from postroom.checking.detect.model import TrialOutcome
-from postroom.checking.verify.recipes.project import COMMAND_SETTINGS, Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import with_findings
-from postroom.checking.verify.results import KEEP_FAILURE_S, KEEP_PASS_S, digest
+from postroom.checking.verify.results import KEEP_FAILURE_S, KEEP_PASS_S
 from postroom.core.files import warn_on_error, write_atomically
 from postroom.sandbox.config import SandboxConfig
 
@@ -25,13 +21,10 @@ class Remembered(NamedTuple):
 
 
 class RecipeMemory:
-    """Has a file for each `key`, which stands for the settings. `written` are those settings."""
+    """Has a file for each `key`, which stands for the settings."""
 
-    def __init__(self, config: SandboxConfig, written: Recipe, key: str = "") -> None:
+    def __init__(self, config: SandboxConfig, key: str = "") -> None:
         self._file = recipes_folder(config) / f"{key}.json"
-        self._written = written
-        with suppress(OSError):  # release 0.7 had a folder for each worktree
-            Path(config.data, "recipes", digest(config.repository)[:8], self._file.name).rename(self._file)
 
     def recall(self, base: str) -> Remembered | None:
         """Return the outcome if it still holds. One that works is kept for as long as it is used."""
@@ -62,17 +55,5 @@ class RecipeMemory:
     def _read(self, file: Path) -> Remembered | None:
         with warn_on_error(__name__, "a stored recipe is ignored"), suppress(ValueError, TypeError, KeyError):
             commit, values = json.loads(file.read_text())  # another release may have written it
-            if "recipe" not in values:
-                values = self._upgrade(values)
             return Remembered(commit, TrialOutcome.from_json(values))
         return None
-
-    def _upgrade(self, values: dict[str, Any]) -> dict[str, Any]:
-        """Convert an outcome that release 0.6 has stored, in which each setting is a field of its own."""
-        project = Project.of({name: values[name] for name in COMMAND_SETTINGS if values.get(name)})
-        findings = {name: value for name, value in vars(project).items() if value}
-        if project.checks:
-            findings |= {"setup": None, "check": None}
-        recipe = with_findings(self._written, **findings, ci=True)
-        kept = {field.name: values[field.name] for field in fields(TrialOutcome) if field.name in values}
-        return kept | {"recipe": recipe.as_json()}

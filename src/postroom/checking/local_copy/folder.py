@@ -86,7 +86,7 @@ def _lock_of(root: Path, clone: Path) -> Path:
 
 
 def _read_note(lock: Path) -> CheckProgress:
-    with suppress(FileNotFoundError, ValueError):  # release 0.8 leaves no note, and a new one may be half written
+    with suppress(FileNotFoundError, ValueError):  # the note may not exist yet, or be half written
         try:
             with locked(lock / _NOTE, timeout_s=-1, shared=True):
                 pass

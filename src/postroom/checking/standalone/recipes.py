@@ -6,7 +6,6 @@ from functools import cached_property
 from typing import Any
 
 from postroom.checking.configuration import Configuration
-from postroom.checking.detect import hook
 from postroom.checking.detect.memory import RecipeMemory, Remembered
 from postroom.checking.detect.model import Budget, Depth, PartResult, TrialOutcome, TrialRequest
 from postroom.checking.detect.remedies import describe_missing
@@ -65,8 +64,7 @@ class RecipeChooser:
         outcome = self._chosen.outcome
         recipe = replace(outcome.recipe, base=self.base.commit)
         for check in recipe.checks:
-            is_hook = self.searches and check.name == hook.NAME  # release 0.7 has added it
-            if is_hook or outcome.dropped.get(_identify(check)) == self.base.commit:
+            if outcome.dropped.get(_identify(check)) == self.base.commit:
                 recipe = recipe.with_check(replace(check, command=""))
         return replace(outcome, recipe=recipe)
 
@@ -236,7 +234,7 @@ class RecipeChooser:
             self.config.sandbox,
             self.config.wrapper,
         )
-        return RecipeMemory(self.config, self.recipe, key)
+        return RecipeMemory(self.config, key)
 
 
 def _identify(check: Check) -> str:

@@ -14,7 +14,7 @@ from postroom.core.fingerprint import digest as digest
 from postroom.git.files import take_turn
 
 FORMAT = 2
-"""A part of each key, since the running processes of an earlier release cannot read a result with new fields."""
+"""A part of each key, so that no process reads a result with other fields than it knows."""
 KEEP_PASS_S = 14 * 86_400
 KEEP_FAILURE_S = 3600
 """The machine or the network may have caused a failure."""

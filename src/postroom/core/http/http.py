@@ -21,6 +21,7 @@ from postroom.core.http.lazy import LazyRoute
 from postroom.core.http.services import services_of
 from postroom.core.http.shape import shape_of
 from postroom.core.text import explain, read_json
+from postroom.core.version import VERSION_HEADER
 from postroom.errors import Forbidden, Invalid, NotFound, PostroomError, Unauthenticated, Unavailable
 
 T = TypeVar("T")
@@ -255,6 +256,9 @@ def describe(app: FastAPI) -> dict[str, Any]:
         for operation in methods.values():
             operation["responses"].pop("422", None)
             operation["responses"]["default"] = refusal
+            if any(parameter["name"] == VERSION_HEADER for parameter in operation.get("parameters", ())):
+                operation["x-internal"] = True
+                operation["tags"] = ["internal"]
     for name, schema in components["schemas"].items():
         if name.startswith("Body_"):
             schema["additionalProperties"] = False

@@ -197,6 +197,8 @@ class Checkers:
                 work = replace(todo.work or work, verdict="unchecked", summary=reason)
             text = f"Nothing was checked, since {reason}. Ask your user to start you again."
             question = f"The work was not checked, since {reason}. Start that agent again with `postroom run --check`."
+            if checker.problem:
+                question += f"\nThe checker's last problem: {checker.problem}"
             await self._apply(checker, check.id, CheckAnswer(work=work, text=text, is_refused=True, question=question))
 
     async def _remove(self, checker: Checker) -> None:
@@ -213,7 +215,7 @@ class Checkers:
 
 
 def _is_checkers_failure(answer: CheckAnswer) -> bool:
-    """Return whether there is no verdict, and no run that explains it. A checker of 0.8 would let that finish."""
+    """Return whether there is no verdict, and no run that explains it."""
     if answer.has_findings or answer.question:
         return False
     return answer.work.verdict == "unchecked" or (answer.work.verdict == "incomplete" and not answer.is_refused)

@@ -39,7 +39,8 @@ on conflict do nothing
 returning id;
 
 -- name: checkers
-select checkers.id, token, program, process, command, agent_ids.agent, is_dead, checks_turns, seen_at < {now} - :silent_ms
+select checkers.id, token, program, process, command, agent_ids.agent, is_dead, checks_turns, seen_at < {now} - :silent_ms,
+       problem
 from checkers
 left join agent_ids on agent_ids.id = program
 where checkers.id = coalesce(:id, checkers.id) and (cast(:agent as text) is null or agent_ids.agent = :agent)
@@ -178,7 +179,7 @@ select title, linked, repository from todos
 where id = :todo_id;
 
 -- name: sent_back_once
-select verdict, answer from checks
+select answer from checks
 where todo_id = :todo_id and kind = 'completion' and verdict in ('incomplete', 'unchecked');
 
 -- name: starts

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from typing import Annotated, Any, NamedTuple
 
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
-from postroom.core.check_requests import PROTOCOL, CheckProgress, Kind
+from postroom.core.check_requests import CheckProgress, Kind
 from postroom.core.fields import Id, Input, Note
 from postroom.core.work import Work
 
@@ -15,12 +15,13 @@ ProcessId = Annotated[str, Field(pattern=r"^pid:[\w.-]+:[0-9]{1,9}:\w+$", max_le
 class NewChecker(Input):
     """A checker to register."""
 
+    model_config = ConfigDict(extra="ignore")  # a launch of another version is refused for that, and not for a field
+
     id: Id
     program: Annotated[ProcessId, Field(description="The process of the agent whose work it checks.")]
     process: Annotated[ProcessId, Field(description="Its own process.")]
     command: Annotated[Note, Field(description="Only for showing.")]
     checks_turns: bool = False
-    protocol: Annotated[int, Field(ge=1, le=PROTOCOL, description="The version of its answers.")] = 1
 
 
 class Checker(NamedTuple):
@@ -36,6 +37,7 @@ class Checker(NamedTuple):
     is_dead: bool
     checks_turns: bool
     is_silent: bool
+    problem: str | None
 
 
 class CheckReport(Input):

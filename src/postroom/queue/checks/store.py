@@ -38,7 +38,7 @@ class CheckStore:
         return next(iter(await self.checkers(agent=agent)), None)
 
     async def add_checker(self, token: str, new: NewChecker) -> bool:
-        return bool(await self._db.run("checks.add_checker", token=token, **new.model_dump(exclude={"protocol"})))
+        return bool(await self._db.run("checks.add_checker", token=token, **new.model_dump()))
 
     async def saw_checker(self, id: str) -> None:
         await self._db.run("checks.saw_checker", id=id)
@@ -196,8 +196,7 @@ class CheckStore:
             title=title,
             directory=check.directory,
             repository=repository,
-            is_repeated=any(verdict == "incomplete" for verdict, _ in refusals),
-            told=[topic for _, answer in refusals for topic in CheckAnswer.model_validate_json(answer).topics],
+            told=[topic for (answer,) in refusals for topic in CheckAnswer.model_validate_json(answer).topics],
             result=await self._read_result(check),
             starts=await self.starts(check.todo_id),
             plan_starts=[read_start(answer) for (answer,) in plan_starts],

@@ -120,7 +120,7 @@ def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindT
     merged = [id for id in works if steps[id].is_merged and id not in last]
     observed = [other for id, other in works.items() if id not in merged and not _is_untouched(other)]
     is_exact = not any(other.lasting_warnings for other in works.values())
-    if len(observed) > 1 and not work.has_seen_predecessors:  # as with a checker or a run of release 0.8
+    if len(observed) > 1 and not work.has_seen_predecessors:  # as in the work that release 0.8 has stored
         is_exact = False
         names = some_of([steps[id].name for id in last])
         result = replace(result, warnings=[*warnings, f"{names}: Its check has not looked for the earlier steps' work"])

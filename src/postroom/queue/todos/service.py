@@ -247,10 +247,6 @@ class Todos:
         )
         return await self.after_change(caller, id, changed, "be cancelled", lambda todo: todo.reason == "cancelled")
 
-    async def refuse(self, id: str, note: str) -> None:
-        """Make a dead letter of a todo that waits for its next attempt."""
-        self.transitions.publish(await self.transitions.apply(lambda tx: tx.run("todos.refuse", id=id, note=note)))
-
     async def retry_all(self, caller: Caller, ids: Sequence[str]) -> None:
         """Let failed todos start again. Those that cannot stay as they are."""
         caller.check_admin()

@@ -45,7 +45,8 @@ join todos on {holders.is_last_claim}
 where endpoint_id is not null and status = 'is idle' and status_since < {now} - :idle_ms and claimed_at < {now} - :idle_ms
   and {holders.awaits} is null
 union all
-select agent, 'the checker of ' || agent || ' has died', 'it gets no todos until it is started again', seen_at,
+select agent, 'the checker of ' || agent || ' has died',
+       'it gets no todos until it is started again' || coalesce('. The checker''s last problem: ' || problem, ''), seen_at,
        'quit ' || agent || ', and start it again with the same command', 'quit ' || agent || ', and then: '
 from {checks.current}
 where is_dead

@@ -3,12 +3,12 @@
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from importlib.metadata import version
 from pathlib import Path
 
 from postroom.core.auth import model
 from postroom.core.db import Database
 from postroom.core.problem import Problem
+from postroom.core.version import VERSION
 from postroom.mail.delivery.tmux import find_commands
 from postroom.mail.messages.service import Messages
 from postroom.queue.outbox.model import Stuck
@@ -31,7 +31,6 @@ from postroom.unattended.runners.service import Runners
 STUCK_AFTER_MS = 300_000
 """How long a todo or message may wait before it counts as a problem."""
 AGENTS = "postroom agents"
-VERSION = version("postroom")
 """Read once, since the package may be removed or replaced while the daemon runs."""
 
 

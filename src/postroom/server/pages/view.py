@@ -10,7 +10,6 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from importlib.metadata import version
 from pathlib import Path
 from typing import Annotated, Any
 from urllib.parse import quote, urlencode
@@ -34,6 +33,7 @@ from postroom.core.http.lazy import LazyRoute
 from postroom.core.http.services import services_of
 from postroom.core.money import describe_cost, dollars
 from postroom.core.text import explain, printable
+from postroom.core.version import VERSION
 from postroom.errors import Forbidden, Invalid, Unauthenticated, Unavailable
 from postroom.server.monitoring.model import Status
 from postroom.server.pages import markdown
@@ -110,7 +110,7 @@ templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "f
 templates.filters["money"] = lambda record: describe_cost(record.cost_usd, record.unreported_usd)
 templates.filters |= {"dollars": dollars, "markdown": markdown.render, "code": markdown.with_code}
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
-templates.globals |= {"version": version("postroom"), "started": STARTED, "summarize": Summary}
+templates.globals |= {"version": VERSION, "started": STARTED, "summarize": Summary}
 templates.globals |= {"nonce": secrets.token_hex, "fold_notes": fold_notes}
 
 

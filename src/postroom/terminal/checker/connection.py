@@ -8,12 +8,11 @@ from pydantic import TypeAdapter
 
 from postroom.checking.local_copy.copy import read_secret_files
 from postroom.checking.verify.outcome import CannotCheck
-from postroom.core.address import find_daemon
 from postroom.core.check_requests import Duties, Start
 from postroom.core.files import warn_on_error
 from postroom.core.redaction import Redactor
-from postroom.core.request import call_anonymously
 from postroom.core.text import clean
+from postroom.core.version import call_internal
 from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
 from postroom.terminal.checker.launch import Launch
@@ -72,4 +71,4 @@ class Connection:
             with warn_on_error(__name__, "cannot read the .env files, so only the known secrets are redacted"):
                 self._redactor.learn(read_secret_files(self._home))
             body = redact_fields(body, self._redactor)
-        return call_anonymously(find_daemon(), method, path, clean(body), **query)
+        return call_internal(method, path, clean(body), **query)

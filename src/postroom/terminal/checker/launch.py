@@ -15,12 +15,11 @@ from typing import TYPE_CHECKING
 from postroom.checking.configuration import configure
 from postroom.checking.local_copy.templates import Templates
 from postroom.core.address import data_folder
-from postroom.core.check_requests import PROTOCOL
 from postroom.core.ids import new_id
 from postroom.core.process import read_process
 from postroom.core.redaction import Redactor, find_in_command
-from postroom.core.request import call
-from postroom.errors import Invalid, NotFound, Unavailable
+from postroom.core.version import call_internal
+from postroom.errors import Invalid, Unavailable
 from postroom.git.repository import Git, GitError, Repository
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.variables import restore_dyld
@@ -144,13 +143,5 @@ def _register(launch: Launch, process: str) -> None:
         "process": process,
         "command": launch.shown_command,
         "checks_turns": launch.checks_turns,
-        "protocol": PROTOCOL,
     }
-    try:
-        call("POST", "/v1/checkers", checker)
-    except (NotFound, Invalid) as error:
-        lacks_route = isinstance(error, NotFound) and not error.field
-        if not (lacks_route or error.field == "protocol"):
-            raise
-        hint = "restart it with this version of Postroom"
-        raise Unavailable("the daemon is too old for --check", hint=hint) from None
+    call_internal("POST", "/v1/checkers", checker)

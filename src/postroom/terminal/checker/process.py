@@ -76,7 +76,7 @@ class Checker:
             self._connection.unregister()
 
     def _listen(self) -> None:
-        """Ends if the daemon no longer knows this checker, or its token."""
+        """Ends if the daemon no longer knows this checker or its token, or is of another version."""
         while True:
             try:
                 self._duties = self._connection.await_duties(self._duties.version, POLL_S)
@@ -84,6 +84,9 @@ class Checker:
                 self._changed.set()
             except Unavailable:
                 time.sleep(PAUSE_S)
+            except PostroomError as refusal:
+                logger.error("the daemon has refused this checker: %s", refusal)
+                return
 
     def _owes_verdict(self) -> bool:
         """The program may have proposed a completion in its last moment."""
@@ -168,5 +171,5 @@ if __name__ == "__main__":
     handler.setFormatter(RedactingFormatter(values["secrets"]))
     logging.basicConfig(handlers=[handler], level=logging.INFO)
     values["sandbox"] = SandboxConfig(**values["sandbox"])
-    values["templates"] = Templates(**values.get("templates", {}))
+    values["templates"] = Templates(**values["templates"])
     Checker(Launch(**values)).run()

@@ -13,7 +13,8 @@ from postroom.core.console import say, warn
 from postroom.core.file_locks import exclusively
 from postroom.core.request import call
 from postroom.core.tool_loading import ToolLoading
-from postroom.errors import Invalid, PostroomError
+from postroom.core.version import require_same_daemon
+from postroom.errors import PostroomError
 from postroom.terminal.launching import consent, launch_options
 from postroom.terminal.setup import agent_programs
 
@@ -47,6 +48,7 @@ def start_agent(
     workplace: "Workplace | None",
 ) -> None:
     """Replace this process with the agent program. A daemon must be running."""
+    require_same_daemon()
     program = Path(executable).name
     setup_name = find_setup_name(executable)
     connection = _connect(setup_name, has_consent) if setup_name else Connection.UNKNOWN
@@ -127,11 +129,7 @@ def _attach(queues: Sequence[str], channels: Sequence[str], connection: Connecti
     if os.environ.get("TMUX") and not find_daemon().url.startswith("unix:"):
         attachment["place"] = "inbox"  # a daemon accepts panes only over its socket
     if connection is not Connection.UNKNOWN:
-        try:
-            return call("POST", "/v1/agents", attachment | {"has_tools": connection is not Connection.NONE})
-        except Invalid as error:
-            if error.field != "has_tools":  # which daemons up to 0.7 refuse
-                raise
+        attachment["has_tools"] = connection is not Connection.NONE
     return call("POST", "/v1/agents", attachment)
 
 

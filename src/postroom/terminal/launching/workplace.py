@@ -3,7 +3,7 @@
 import math
 import os
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -17,7 +17,7 @@ from postroom.core.console import say, warn
 from postroom.core.file_locks import exclusively
 from postroom.core.listing import some_of
 from postroom.core.request import call, call_anonymously
-from postroom.errors import Conflict, NotFound
+from postroom.errors import Conflict
 from postroom.sandbox.needs import Needs
 from postroom.terminal.checker.forecast import find_problem
 from postroom.terminal.checker.launch import CheckOptions, require_repository, start_checker
@@ -73,7 +73,7 @@ class Workplace:
             yield
 
     def require_own_worktree(self, agent: str) -> None:
-        """The daemon gives an agent another name if another machine has just taken it, or cannot say that earlier."""
+        """The daemon gives an agent another name if another machine has just taken it."""
         name = self._worktree_name
         if name and agent != name:
             raise Conflict(f"{name} is running already", hint="choose another --name")
@@ -93,8 +93,7 @@ class Workplace:
             from postroom.terminal.checker.connection import Connection  # slow to load
 
             warn(f"the check does not work: {problem}. Until it does, no work is checked.")
-            with suppress(NotFound):  # a daemon of 0.8 lacks the route
-                Connection(launch).record_problem(problem)
+            Connection(launch).record_problem(problem)
         if warning := warn_of_neighbours(call("GET", "/v1/agents"), name=agent, root=self._git.folder):
             warn(f"{warning}. To keep them apart, add --worktree.")
         if options.checks_turns and not sees_turns:
@@ -153,6 +152,6 @@ class Workplace:
 
 def _require_free_name(name: str) -> None:
     for agent in call_anonymously(find_daemon(), "GET", "/v1/agents"):
-        if agent["name"] == name and agent.get("is_running"):  # daemons up to 0.8 lack the field
+        if agent["name"] == name and agent["is_running"]:
             place = f", in {agent['directory']}" if agent["directory"] else ""
             raise Conflict(f"{name} is running already{place}", hint="choose another --name")

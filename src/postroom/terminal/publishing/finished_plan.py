@@ -8,8 +8,9 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from postroom.core.request import call
+from postroom.core.version import require_same_daemon
 from postroom.core.work import Work, command_to_approve
-from postroom.errors import Conflict, NotFound, Unavailable
+from postroom.errors import Conflict, NotFound
 from postroom.git.repository import GitError, Repository
 from postroom.programs.markdown import describe_result
 
@@ -47,6 +48,7 @@ class FinishedPlan:
 
 def read_plan(git: Repository, id: str | None) -> FinishedPlan:
     """Return a plan, by default the clone's newest. Raise PostroomError if it has nothing to publish here."""
+    require_same_daemon()
     plan = _find_newest(git) if id is None else _get_plan(id)
     result = _choose_result(git, plan)
     steps = {step["id"]: Step(step["title"], step["work"] and Work.from_json(step["work"])) for step in plan["steps"]}
@@ -78,10 +80,7 @@ def name_branch(title: str, id: str) -> str:
 
 
 def _get_plan(id: str) -> Any:
-    plan = call("GET", f"/v1/plans/{id}")
-    if "directory" not in plan:  # as from release 0.8
-        raise Unavailable("the daemon is too old to publish a plan", hint="restart it with this version of Postroom")
-    return plan
+    return call("GET", f"/v1/plans/{id}")
 
 
 def _find_newest(git: Repository) -> Any:

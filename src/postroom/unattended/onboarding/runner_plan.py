@@ -156,7 +156,6 @@ class RunnerPlan:
             "repository": str(checkout.root),
             "base": checkout.base if checkout.remote else None,
             "program": executable,
-            "protocol": "acp" if adapter.protocol == "acp" else None,  # so that it stays with `arguments`
             "arguments": adapter.suggest_arguments("", ""),
             "directory": checkout.directory,
             "serves": list(self.serves),

@@ -16,7 +16,6 @@ from postroom.forges import http
 from postroom.forges.connect import connect
 from postroom.forges.errors import BadToken, ForgeError
 from postroom.unattended.onboarding.options import Options
-from postroom.unattended.rehearsal.neighbours import require_safe_daemon
 from postroom.unattended.rehearsal.play import Play, Skipped
 from postroom.unattended.rehearsal.stage import open_stage
 from postroom.unattended.rehearsal.target import Target, find_target
@@ -39,7 +38,6 @@ class Result:
 class Rehearsal:
     dialog: Dialog
     report: Path | None = None
-    ignores_webhooks: bool = False
     is_agreed: bool = False
     """Whether the caller has asked already."""
 
@@ -47,7 +45,6 @@ class Rehearsal:
         """Return whether it has passed. Nothing is written before the user has agreed; raise PostroomError."""
         try:
             target = find_target(folder, options, settings, self.dialog)
-            require_safe_daemon(settings, target.location)
             self._agree(target)
             return self._perform(target)
         except BadToken as error:  # such as a variable that only the daemon has
@@ -86,7 +83,7 @@ class Rehearsal:
         with open_stage() as stage:
             traffic = Traffic(stage.folder)
             http.tap.set(traffic.exchange)
-            play = Play(stage, target, forge, ignores_webhooks=self.ignores_webhooks)
+            play = Play(stage, target, forge)
             with asyncio.Runner() as loop:
                 try:
                     for step, act in play.steps.items():

@@ -25,7 +25,6 @@ STEP_S = 240
 POLL_S = {"github": 2, "gitea": 1, "gitlab": 11}
 """GitLab has a small quota, and a note counts only after `REVIEW_GAP`."""
 EXPLANATION = "`postroom rehearse` tests here whether Postroom works with this repository. Nothing needs to be done."
-IGNORE = "If no Postroom of release 0.4 or older gets webhooks, add --ignore-webhooks"
 _LASTING = ("dead", "held", "runner", "approval")
 """The kinds of problem that do not pass by themselves."""
 
@@ -35,10 +34,9 @@ class Skipped(Exception):
 
 
 class Play:
-    def __init__(self, stage: Stage, target: Target, forge: Forge, *, ignores_webhooks: bool) -> None:
+    def __init__(self, stage: Stage, target: Target, forge: Forge) -> None:
         self._stage, self._name, self._target, self._forge = stage, stage.name, target, forge
         self._person = PEOPLE[forge.location.kind](forge)
-        self._ignores_webhooks = ignores_webhooks
         self._access: Access | None = None
         self._issue: Ref | None = None
         self._pull: PullRequest | None = None
@@ -132,8 +130,6 @@ class Play:
 
     async def _fail_status(self) -> str:
         pull, name, rounds = self._require_pull(), str(self._name), 1 + self._has_commented
-        if not self._ignores_webhooks:
-            await self._require_no_listener()
         with self._needing("statuses", "set a commit status"):
             await retrying(lambda: self._person.fail_status(pull, name=name, description=ask_for("status")))
         if STATUSES in (await retrying(lambda: self._forge.check_results(pull.head_sha))).refused:
@@ -143,17 +139,6 @@ class Play:
         if self._has_commented:
             await self._await_reply(pull.ref, count=2)
         return f"a poll found it, and {pull.head_sha[:7]} repairs it"
-
-    async def _require_no_listener(self) -> None:
-        """Only a webhook tells another daemon of a status. Release 0.4 without `require_label` then repairs it."""
-        try:
-            if await retrying(self._person.has_status_webhook):
-                raise Skipped(f"a webhook reports statuses, which could start a paid run elsewhere. {IGNORE}")
-        except (Denied, Missing):
-            raise Skipped(
-                "the token may not list the webhooks, through which a failed status could start a paid run elsewhere. "
-                f"It needs {self._person.needs['webhooks']}. {IGNORE}"
-            ) from None
 
     async def _start(self) -> None:
         """Start the daemon, and wait for its first poll, before which nothing is news."""

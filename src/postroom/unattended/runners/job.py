@@ -52,7 +52,7 @@ class RunnerConfig:
         return cls(sandbox_config=sandbox_config, **select_fields(cls, values))
 
     def as_json(self) -> dict[str, Any]:
-        """Return one flat table. A process of an earlier release would miss nested settings, and run unconfined."""
+        """Return one flat table, as job files have it."""
         values = asdict(self)
         values |= values.pop("sandbox_config")
         values["runner"] = values.pop("name")

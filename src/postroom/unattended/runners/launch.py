@@ -11,6 +11,7 @@ from dataclasses import asdict
 from pathlib import Path
 
 from postroom.core.caller import SESSIONS
+from postroom.core.version import VERSION
 from postroom.sandbox.config import Environment
 from postroom.unattended.runners.fork_server import Descriptors, ForkServer
 from postroom.unattended.runners.job import RunFiles
@@ -29,7 +30,7 @@ def ensure_supervisor(data: Path, run_id: str, environment: Callable[[], Environ
     with suppress(FileNotFoundError, BlockingIOError, BrokenPipeError), files.job.open() as job:
         fcntl.flock(job, fcntl.LOCK_EX | fcntl.LOCK_NB)
         files.job.stat()  # the last holder of the lock may have finished
-        arguments = [run_id]
+        arguments = [run_id, f"version={VERSION}"]
         if files.started.exists():  # an earlier supervisor was killed
             arguments.append("lost")
         variables = supervisor_variables() | {"POSTROOM_DATA": str(data)}

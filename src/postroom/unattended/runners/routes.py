@@ -9,7 +9,10 @@ from postroom.core.auth.model import Caller
 from postroom.core.auth.routes import identify
 from postroom.core.fields import AgentName, Id, Input
 from postroom.core.http.http import StrictRoute
+from postroom.core.http.internal import CallerVersion
 from postroom.core.http.services import services_of
+from postroom.core.version import find_mismatch
+from postroom.errors import Conflict
 from postroom.queue.todos.requests import Pages
 from postroom.unattended.runners.active.verifying import request_report
 from postroom.unattended.runners.job import Directive
@@ -134,17 +137,25 @@ async def take(id: Id, runners: Service, caller: Annotated[Caller, Depends(ident
     return await runners.takes.start(caller, await runners.get(id), request.socket)
 
 
-@router.post("/runs/{id}/progress", response_model_exclude_none=True)  # an older supervisor refuses new fields
-async def progress(id: Id, runners: Service, progress: Progress) -> Directive:
+@router.post("/runs/{id}/progress")
+async def progress(id: Id, runners: Service, progress: Progress, caller_version: CallerVersion = None) -> Directive:
     """For supervisors: renew a run's lease, record its progress, and fetch the outcome that its agent proposes."""
-    return await runners.reports.progress(await runners.get(id), progress)
-
-
-@router.post("/runs/{id}")
-async def report(id: Id, runners: Service, report: Report | None = None) -> str:
-    """For supervisors: report a run's end or, without a body, renew its lease. Returns `claimed`, `done` or `lost`."""
     run = await runners.get(id)
-    if report is None:
-        return await runners.reports.renew(run)
+    if mismatch := _find_mismatch(caller_version):
+        raise Conflict(mismatch)  # the supervisor then stops its agent, saves the work, and reports
+    return await runners.reports.progress(run, progress)
+
+
+@router.post("/runs/{id}", status_code=204)
+async def report(id: Id, runners: Service, report: Report, caller_version: CallerVersion = None) -> None:
+    """For supervisors: report a run's end. With another version, its todo is released for a new run."""
+    run = await runners.get(id)
+    if mismatch := _find_mismatch(caller_version):
+        await runners.reports.release(run, report, note=mismatch)
+        raise Conflict(mismatch)
     await runners.reports.finish(run, report)
-    return "done"
+
+
+def _find_mismatch(caller_version: str | None) -> str | None:
+    mismatch = find_mismatch(caller_version, they="the run's supervisor", we="the daemon")
+    return f"{mismatch}, so a new run continues from the saved work" if mismatch else None

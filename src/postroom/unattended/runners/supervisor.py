@@ -18,7 +18,7 @@ from postroom.checking.verify.execution.executor import FULL_DISK
 from postroom.core.address import data_folder
 from postroom.core.files import MIN_FREE_BYTES
 from postroom.core.redaction import Redactor
-from postroom.core.request import call
+from postroom.core.version import call_internal, find_mismatch
 from postroom.git.files import locked
 from postroom.programs import TroubleKind, program_for
 from postroom.programs.turn import read_own_budget
@@ -38,17 +38,28 @@ from postroom.unattended.runners.workspaces import disk
 from postroom.unattended.runners.workspaces.free_space import make_room
 
 
-def main(run_id: str, *, was_killed: bool) -> None:
+def main(run_id: str, *, was_killed: bool, daemon_version: str | None) -> None:
     """Supervise a run as a process of its own, with the environment on stdin and the log as stdout."""
     job = Job.read(RunFiles(data_folder(), run_id).job)
     environment = Environment(**json.load(sys.stdin))
     if not isolation_for(job.config.sandbox_config).contains_processes:
         adopt_orphans()
     with open(sys.stdout.fileno(), "wb", buffering=0, closefd=False) as log:
-        supervise(job, environment, log=log, connection=partial(call, "POST"), was_killed=was_killed)
+        connection = partial(call_internal, "POST")
+        supervise(
+            job, environment, log=log, connection=connection, was_killed=was_killed, daemon_version=daemon_version
+        )
 
 
-def supervise(job: Job, environment: Environment, *, log: BinaryIO, connection: Connection, was_killed: bool) -> None:
+def supervise(
+    job: Job,
+    environment: Environment,
+    *,
+    log: BinaryIO,
+    connection: Connection,
+    was_killed: bool,
+    daemon_version: str | None,
+) -> None:
     """Execute a job, or finish what a killed supervisor has left of it."""
     files = job.files
     terminal = Terminal(job.take) if job.take else None
@@ -65,7 +76,7 @@ def supervise(job: Job, environment: Environment, *, log: BinaryIO, connection: 
             has_made_room = False
             if not report:
                 is_interrupted = was_killed or not job.token  # a job of release 0.2 has no token
-                verdict = _recover(steps) if is_interrupted else _execute(steps, journal)
+                verdict = _recover(steps) if is_interrupted else _execute(steps, journal, daemon_version)
                 verdict = _blame_disk(job, verdict)
                 has_made_room = _make_room_after(verdict, job, journal)
                 if has_made_room and not job.take:  # a person's run pauses nothing
@@ -111,7 +122,10 @@ def _restore_observations(journal: Journal, report: dict[str, Any]) -> None:
             setattr(journal.observations, field.name, report[field.name])
 
 
-def _execute(steps: Steps, journal: Journal) -> Verdict:
+def _execute(steps: Steps, journal: Journal, daemon_version: str | None) -> Verdict:
+    if mismatch := find_mismatch(daemon_version, they="the daemon", we="the installed code"):
+        resume = f"postroom runner resume {steps.job.config.runner}"
+        return obstructed(mismatch, advice=f"Restart the daemon, and then run `{resume}`.")
     try:
         config = steps.job.config
         isolation = isolation_for(config.sandbox_config)
@@ -201,5 +215,6 @@ def _verdict_for_error(error: Exception, journal: Journal) -> Verdict:
 
 
 if __name__ == "__main__":
-    arguments = sys.argv[1:] or fork_server.serve()  # a daemon of an earlier release starts each supervisor anew
-    main(arguments[0], was_killed="lost" in arguments)
+    run_id, *flags = fork_server.serve()
+    version = next((flag.removeprefix("version=") for flag in flags if flag.startswith("version=")), None)
+    main(run_id, was_killed="lost" in flags, daemon_version=version)

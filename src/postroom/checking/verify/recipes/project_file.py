@@ -13,7 +13,6 @@ from postroom.core.files import parse_toml
 HEADER = """\
 # How Postroom sets up and checks this repository. It reads this file from the base branch.
 """
-NEEDS_0_6 = "# Needs Postroom 0.6 or newer.\n"
 _COMMENTS = {
     "unchecked": "No check tests these files.",
     "left_out": "What the checks do not run, and why.",
@@ -54,8 +53,6 @@ def edit(text: str, changes: Mapping[str, Any]) -> str:
     displaced = [comment for comment in _list_comments(text) if comment not in kept]
     if displaced:
         edited += "\n" + "\n".join(displaced) + "\n"
-    if NEEDS_0_6 not in edited:
-        edited = NEEDS_0_6 + edited
     if parse_toml(edited) != expected:
         raise ValueError("its tables are spread over the file")
     return edited

@@ -9,6 +9,7 @@ from typing import Any
 import psutil
 
 from postroom.core.process import read_directory
+from postroom.core.version import require_same_daemon
 from postroom.errors import NotFound, PostroomError
 from postroom.terminal.team.record import Team
 from postroom.terminal.team.registration import ask_daemon
@@ -40,8 +41,9 @@ def read_usage(team: Team | None, todo_ids: Collection[str]) -> Usage:
     """`todo_ids` are those that were claimed or handed over in the clone. They need not belong to a plan."""
     usage = Usage()
     try:
+        require_same_daemon()
         for agent in ask_daemon("GET", "/v1/agents"):
-            if agent.get("is_running") and agent["directory"]:  # daemons up to 0.8 lack the field
+            if agent["is_running"] and agent["directory"]:
                 usage.folders[Path(agent["directory"])] = f"{agent['name']} is running there"
                 if team and any(member.name == agent["name"] for member in team.members):
                     usage.folders[Path(agent["directory"])] += " (to end it: postroom team stop)"

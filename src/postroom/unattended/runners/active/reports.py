@@ -63,7 +63,7 @@ class Reports:
         count, _ = await self.store.proposal(run)
         return count
 
-    async def renew(self, run: Run) -> ClaimState:
+    async def _renew(self, run: Run) -> ClaimState:
         """Renew the run's lease. A stopped run keeps it until its work is saved."""
         if await self._holds_lease(run):
             return "lost" if run.stopped_by else "claimed"
@@ -72,7 +72,7 @@ class Reports:
 
     async def progress(self, run: Run, progress: Progress) -> Directive:
         """Handle a heartbeat: renew the lease, store the observations, and return the agent's last proposal."""
-        claim = await self.renew(run)
+        claim = await self._renew(run)
         if any(to_json(value) != to_json(getattr(run, key)) for key, value in progress):
             await self.store.observe(run.id, progress)
             self.scheduler.announce(run.runner)
@@ -100,6 +100,10 @@ class Reports:
         await self.scheduler.refresh()
         self.scheduler.announce(run.runner, "ended", run.id)
 
+    async def release(self, run: Run, report: Report, *, note: str) -> None:
+        """End a run whose verdict does not count. Its commit, its cost and a pause are kept, and no attempt is used."""
+        await self.finish(run, report.model_copy(update={"outcome": "released", "note": note, "retry": True}))
+
     async def _end_attempt(self, run: Run, report: Report) -> tuple[str, str]:
         """Apply a report to the todo, and return the outcome and the note for the run."""
         if run.stopped_by:
@@ -124,8 +128,6 @@ class Reports:
             return "stopped", "its todo was taken back"
         if step and step.todo_id != run.todo_id and (report.changed or report.check_exit_code is not None):
             await self.store.db.run("runners.replace_work", id=step.todo_id, work=work.dump())
-        if not report.retry:  # under a supervisor of release 0.2, the agent's `fail` has already ended the attempt
-            await self.todos.refuse(run.todo_id, report.note)
         return report.outcome, report.note
 
     async def _ask_about_plan(self, run: Run, report: Report) -> Report:

@@ -4,11 +4,11 @@ import json
 import math
 import time
 from collections.abc import Mapping, Sequence
-from importlib.metadata import version
 
 from pydantic_core import to_json
 
 from postroom.core.db import Database
+from postroom.core.version import VERSION
 from postroom.unattended.runners.machines.model import Machine, MachineRunner, MachineState
 
 BEAT_EVERY_S = 10.0
@@ -26,7 +26,7 @@ class Machines:
         self.name = name
         self.lost_after_ms = 1000 * lost_after_s
         self._db = db
-        self._version = version("postroom")
+        self._version = VERSION
         self._sent_runners: Sequence[MachineRunner] = ()
         self._beat_due_at = 0.0
         self._seen_at = 0

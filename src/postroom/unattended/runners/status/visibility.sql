@@ -10,7 +10,7 @@ where true
 on conflict do nothing;
 
 -- name: restrictions
--- A daemon of an older release records its holds only in the ledger.
+-- The holds that an older release has stored are only in the ledger.
 select subject, reason, applies from restrictions where subject {in subjects}
 union all
 select subject, hold, true from ledger_issues where subject {in subjects} and hold <> '';
