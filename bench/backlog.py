@@ -15,8 +15,8 @@ from conftest import Post
 from postroom.core.settings import Settings
 from postroom.server.app import create_app
 from postroom.server.collaborators import Collaborators
+from postroom.sources.access import METERED_INTERVAL_S, ApiSettings
 from postroom.unattended.issues.service import SWEEP_S
-from postroom.unattended.onboarding.plan import METERED_INTERVAL_S, NEWER_FOR_SOURCE
 from standins.forges.gitlab import GitLabServer
 from standins.forges.memory import MemoryServer
 from standins.launcher import StandInLauncher
@@ -28,7 +28,7 @@ from unattended.issues.conftest import InlineExecutor
 from unattended.issues.publishing.project import add_tracker, configure, settle
 
 OVERLAPPING = benchmark.size(6, smoke=2)
-OPEN = benchmark.size(NEWER_FOR_SOURCE["max_open_pull_requests"], smoke=1)
+OPEN = benchmark.size(ApiSettings().max_open_pull_requests, smoke=1)
 POLLS = benchmark.size(int(SWEEP_S // METERED_INTERVAL_S) + 1, smoke=2)
 """From one sweep to the next."""
 PERIOD_S = POLLS * METERED_INTERVAL_S
@@ -55,7 +55,7 @@ class Clock:
         return self._now
 
     async def step(self, seconds: float) -> None:
-        state = self._post.app.state
+        state = self._post.app.state.services
         self._now += seconds
         for server in self._servers:
             server.let_pass(seconds)
@@ -103,7 +103,7 @@ async def count_conflict_runs() -> int:
                 hosted.merge(pull.ref)
                 await backlog.rest()
             assert len(hosted.read("main", "cart").split()) >= OVERLAPPING
-            return len(await post.app.state.runners.list_runs()) - OVERLAPPING
+            return len(await post.app.state.services.runners.list_runs()) - OVERLAPPING
 
 
 async def measure_requests(name: str, waiting: int) -> list[str]:
@@ -149,7 +149,7 @@ def lift_limits(name: str, server) -> None:
 
 
 def write_settings(data: Path, hosted, project) -> None:
-    source = NEWER_FOR_SOURCE | {"poll": True, "require_label": True, "poll_interval_s": METERED_INTERVAL_S}
+    source = {"poll": True, "require_label": True, "poll_interval_s": METERED_INTERVAL_S}
     source["max_open_pull_requests"] = OPEN
     configure(data, hosted, runner={"publish_to": "forge"}, repositories=[hosted.name], **source)
     (data / "agent").write_text("touch $POSTROOM_RUN; echo Done.")

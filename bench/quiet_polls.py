@@ -10,8 +10,8 @@ import tomlkit
 
 import benchmark
 import report
+from postroom.sources.access import POLL_INTERVAL_S
 from postroom.unattended.issues.service import SWEEP_S
-from postroom.unattended.onboarding.plan import POLL_INTERVAL_S
 from processes import client, serve
 from standins.forges.github import GitHubServer
 

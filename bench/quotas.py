@@ -9,7 +9,7 @@ from pathlib import Path
 
 import benchmark
 import report
-from postroom.unattended.onboarding.plan import METERED_INTERVAL_S, NEWER_FOR_SOURCE
+from postroom.sources.access import METERED_INTERVAL_S
 from processes import serve
 from standins.forges.github import GitHubServer
 from standins.forges.gitlab import GitLabServer
@@ -47,7 +47,7 @@ def measure(name: str, minutes: float) -> str:
         data = Path(stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
         hosted = stack.enter_context((GitHubServer if name in TRACKERS else GitLabServer).serve()).create_repository()
         project = stack.enter_context(TRACKERS[name].serve()).create_project() if name in TRACKERS else hosted
-        source = NEWER_FOR_SOURCE | {"repositories": [hosted.name], "poll": True, "require_label": True}
+        source = {"repositories": [hosted.name], "poll": True, "require_label": True}
         source |= {"poll_interval_s": INTERVAL_S} if project is hosted else {}
         configure(data, hosted, runner={"publish_to": "forge"}, **source)
         if project is not hosted:

@@ -9,8 +9,6 @@ import psycopg
 import benchmark
 import report
 from leftovers import temporary_folder
-from postroom.unattended.onboarding.plan import NEWER_FOR_SOURCE
-from postroom.unattended.onboarding.runner_plan import NEWER_FOR_RUNNER
 from processes import serve
 from standins.forges.driver import git
 from testbed import serve_local_gitea, serve_local_postgres
@@ -35,8 +33,8 @@ RUNS = "select kind, machine, count(*) from runs join todos on todos.id = todo_i
 
 def set_up_machine(data: Path, hosted) -> None:
     data.mkdir()
-    runner = NEWER_FOR_RUNNER | {"name": data.name, "base": "origin/main", "check": "! grep '^<<<' CHANGES.md"}
-    source = NEWER_FOR_SOURCE | {"repositories": [hosted.name], "poll": True, "require_label": True}
+    runner = {"name": data.name, "base": "origin/main", "check": "! grep '^<<<' CHANGES.md", "check_merge": True}
+    source = {"repositories": [hosted.name], "poll": True, "require_label": True}
     if benchmark.IS_SMOKE:
         source["poll_interval_s"] = 1
     configure(data, hosted, runner=runner, **source)

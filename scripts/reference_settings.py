@@ -15,9 +15,6 @@ from postroom.checking.verify.recipes.project import RECIPE_SETTINGS
 from postroom.core.settings import Settings
 from postroom.mail.delivery.programs import Program
 from postroom.sources.settings import Source
-from postroom.unattended.onboarding.limits import PROPOSED
-from postroom.unattended.onboarding.plan import NEWER_FOR_SOURCE
-from postroom.unattended.onboarding.runner_plan import NEWER_FOR_RUNNER
 
 COMMON = [
     "at_once",
@@ -40,12 +37,6 @@ COMMON = [
 """The settings that people edit, which open the page."""
 FOUND_BY_INIT = [f"runner.{name}" for name in (*RECIPE_SETTINGS, "provisional", "allow_tools")]
 """What `init` writes as its findings. One that is also common is described there."""
-CHOSEN_BY_INIT = {
-    **PROPOSED._asdict(),
-    **{f"runner.{name}": value for name, value in NEWER_FOR_RUNNER.items()},
-    **{f"source.{name}": value for name, value in NEWER_FOR_SOURCE.items()},
-}
-"""The fixed values that `init` writes in place of the defaults."""
 INIT_NOTE = (
     "`init` writes these into the `[[runner]]` as it finds them, and `init --update` may rewrite them. "
     "You should not need to edit them, or the tables of `checks` and `preview` below."
@@ -127,8 +118,6 @@ def list_settings(model: type[BaseModel], table: str, prefix: str = "") -> Itera
             nested += list_settings(inner, heading, f"{path}.")
         elif schema.get("default") is not None:
             default = format_value(schema["default"])
-        if path in CHOSEN_BY_INIT:
-            default = f"{default or 'none'}; `init` writes {format_value(CHOSEN_BY_INIT[path])}"
         description = docstrings.get(name) or field.description or ""
         if path in variables:
             description += f" Variable: `{variables[path]}`."
@@ -160,7 +149,7 @@ def format_table(settings: Iterable[Setting], *, with_paths: bool = False) -> st
 def render() -> str:
     listed = [*list_settings(Settings, "`postroom.toml`"), *list_settings(Program, PROGRAMS_TABLE, "NAME.")]
     settings = {setting.path: setting for setting in listed}
-    unknown = [path for path in (*COMMON, *FOUND_BY_INIT, *CHOSEN_BY_INIT) if path not in settings]
+    unknown = [path for path in (*COMMON, *FOUND_BY_INIT) if path not in settings]
     if unknown:
         raise SystemExit(f"scripts/reference_settings.py lists settings that do not exist: {', '.join(unknown)}")
     common = [settings.pop(path) for path in COMMON]

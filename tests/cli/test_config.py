@@ -45,6 +45,8 @@ def test_a_runners_settings_come_from_the_runner_the_base_or_the_defaults(config
     assert shown["database"] == (f"sqlite:///{tmp_path}/postroom.db", "default")
     assert shown["runner.shop.at_once"] == ("2", file)
     assert shown["runner.shop.check_rounds"] == ("3", "default")
+    assert shown["runner.shop.ci"] == ("True", "default")
+    assert shown["at_once"] == ("2", "default")
     assert shown["runner.shop.setup"] == ("npm ci", ".postroom.toml on HEAD")
     assert shown["runner.shop.repository_instructions"] == ("Be brief.", ".postroom.toml on HEAD")
     assert shown["runner.shop.checks.1.command"] == ("mine", file)

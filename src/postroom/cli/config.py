@@ -72,12 +72,15 @@ def config() -> None:
 def _list_daemon(settings: Settings) -> Iterator[Setting]:
     """Yield all settings but the sources and the runners."""
     names = dict.fromkeys([*_FIRST_SETTINGS, *Settings.model_fields])
+    limits = MachineLimits.of(settings)._asdict()
     for name in names:
         if name in ("origin", "source", "runner"):
             continue
         is_in_file = name in settings.model_fields_set and name != "config"
         origin = settings.origin.get(name) or (str(settings.config) if is_in_file else DEFAULT)
         value = settings.database_url if name == "database" else getattr(settings, name)
+        if name in limits:
+            value = limits[name] or False
         yield from _flatten((name,), value, origin)
 
 
@@ -90,11 +93,12 @@ def _list_runner(runner: Runner, limits: MachineLimits, file: str) -> Iterator[S
         Origin.RUNNER: file,
         Origin.PROVISIONAL: f"{file} (provisional)",
         Origin.FILE: f"{FILE} on {runner.base}",
+        Origin.DEFAULT: DEFAULT,
     }
     for name, field in Runner.model_fields.items():
         path = ("runner", runner.name, field.alias or name)
         if getattr(limited, name) != getattr(runner, name):
-            yield Setting(path, getattr(limited, name), "the top-level at_once")
+            yield Setting(path, getattr(limited, name), "the top-level at_once" if name == "at_once" else DEFAULT)
         elif name not in COMMAND_SETTINGS:
             yield from _flatten(path, getattr(runner, name), file if name in runner.model_fields_set else DEFAULT)
         elif name in written:

@@ -211,10 +211,6 @@ def sandbox() -> Iterator[Finding]:
             yield Finding("sandbox", *inspect(runner))
         if runner.preview:
             yield _judge_preview(runner)
-    newer = {"sandbox", "wrapper", "reuse_workspace"}
-    if older := ", ".join(runner.name for runner in runners if not newer & runner.model_fields_set):
-        offer = "`postroom init --update` in the repository offers a sandbox, a proved check and warm workspaces"
-        yield Finding("sandbox", True, f"optional for {older}: {offer}")
 
 
 def limits() -> Iterator[Finding]:

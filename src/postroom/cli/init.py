@@ -68,7 +68,7 @@ _POSITIVE = click.FloatRange(0, 1440, min_open=True)
 @click.option("--registry-login", metavar="HOST", multiple=True, help="Add your login to downloads from this registry.")
 @click.option("--install-tools/--no-install-tools", default=None, help="Download missing tools from conda-forge.")
 @click.option(
-    "--update", is_flag=True, help="Offer the current recommended settings to a repository that is set up already."
+    "--update", is_flag=True, help="Repeat the trial and the questions for a repository that is set up already."
 )
 @click.option(
     "--write-recipe/--no-write-recipe", default=None, help="Write the checks into .postroom.toml, for you to commit."

@@ -11,27 +11,42 @@ if TYPE_CHECKING:
 
 
 class MachineLimits(NamedTuple):
-    """The top-level settings of these names."""
+    """The top-level settings of these names. None stands for no limit."""
 
     at_once: int | None = None
     daily_budget_usd: float | None = None
     issue_budget_usd: float | None = None
+    is_at_once_default: bool = False
+    """Whether the user has not set `at_once`, so that it lets no runner run more often than its own setting says."""
 
     @classmethod
     def of(cls, settings: "Settings") -> Self:
-        return cls(settings.at_once, settings.daily_budget_usd, settings.issue_budget_usd)
+        """Return the limits in effect. A default rises to what the user has allowed the runners themselves."""
+        runners = settings.runner
+        of_runners = {
+            "at_once": sum(runner.at_once for runner in runners if "at_once" in runner.model_fields_set),
+            "daily_budget_usd": sum(runner.daily_budget_usd or 0 for runner in runners),
+            "issue_budget_usd": max((runner.review_budget_usd or 0 for runner in runners), default=0),
+        }
+        limits = {name: getattr(settings, name) for name in of_runners}
+        for name in limits.keys() - settings.model_fields_set:
+            limits[name] = max(limits[name], of_runners[name])
+        return cls(**limits, is_at_once_default="at_once" not in settings.model_fields_set)
 
     def apply_to(self, runner: "Runner") -> "Runner":
-        """Return a runner with the defaults that follow from `at_once`."""
-        if not self.at_once:
-            return runner
-        at_once = self.at_once
-        if "at_once" in runner.model_fields_set:
-            at_once = min(at_once, runner.at_once)
-        memory_gb = runner.memory_limit_gb
-        if not (memory_gb or runner.wrapper):  # a container engine's processes cannot be seen
-            memory_gb = Capacity.read().share_memory_gb(self.at_once)
-        return runner.model_copy(update={"at_once": at_once, "memory_limit_gb": memory_gb})
+        """Return a runner with the defaults that follow from `at_once` and from the size of the machine."""
+        written = runner.model_fields_set
+        at_once = runner.at_once
+        if self.at_once and not self.is_at_once_default:
+            at_once = min(self.at_once, runner.at_once) if "at_once" in written else self.at_once
+        values: dict[str, float] = {"at_once": at_once}
+        if not runner.wrapper:  # a container engine's processes cannot be seen
+            capacity = Capacity.read()
+            if "memory_limit_gb" not in written:
+                values["memory_limit_gb"] = capacity.share_memory_gb(self.at_once or at_once)
+            if "process_limit" not in written:
+                values["process_limit"] = capacity.process_limit
+        return runner.model_copy(update=values)
 
 
 NO_LIMITS = MachineLimits()
@@ -56,6 +71,11 @@ class Capacity(NamedTuple):
         )
         tasks = min(_read_maximum(cgroup / "pids.max"), _read_maximum(cgroup / "pids/pids.max"))
         return cls(memory_bytes / 10**9, os.cpu_count() or 1, tasks)
+
+    @property
+    def process_limit(self) -> int:
+        """How many processes one command may have."""
+        return int(min(max(512, 64 * self.cores), self.tasks / 2))
 
     def share_memory_gb(self, at_once: int) -> float:
         """Let runs share half of the memory. Each gets 2 GB if the machine can spare that."""

@@ -3,9 +3,18 @@
 import os
 import re
 from pathlib import Path
-from typing import Annotated, Any, Literal, Self
+from typing import Annotated, Any, Literal, Self, TypeVar
 
-from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Field, ValidationInfo, model_validator
+from pydantic import (
+    AfterValidator,
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    PlainSerializer,
+    ValidationInfo,
+    model_validator,
+)
 
 from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOCKET
 from postroom.core.checks import Check, check_command, check_coverage, check_from_ci, check_only, parse_checks
@@ -69,6 +78,22 @@ def _check_unique_names(tables: list[Any], info: ValidationInfo) -> list[Any]:
     return tables
 
 
+def _read_limit(value: object) -> object:
+    """Return None for `false`, which an environment variable gives as text."""
+    if value is True:
+        raise ValueError("write a number, or false for no limit")
+    if value is False or (isinstance(value, str) and value.lower() == "false"):
+        return None
+    return value
+
+
+def _write_limit(value: object) -> object:
+    return False if value is None else value
+
+
+Number = TypeVar("Number")
+Limit = Annotated[Number | None, BeforeValidator(_read_limit), PlainSerializer(_write_limit)]
+"""A number, or None where the file has `false` for no limit."""
 Secret = Annotated[str, AfterValidator(_check_secret_or_reference)]
 """A signing secret in the Standard Webhooks format, or a reference to some."""
 UserPath = Annotated[Path, AfterValidator(expand_path)]
@@ -193,7 +218,7 @@ class Runner(Table):
     """Ignored files or folders, such as `.env`, to copy into each workspace. They are never committed."""
     directory: Annotated[str, AfterValidator(check_directory)] = ""
     """Subfolder of the repository in which setup, program and check start."""
-    reuse_workspace: bool = False
+    reuse_workspace: bool = True
     """Whether a subject keeps its workspace between runs, so that `setup` is repeated only when needed."""
     disk_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] = 20
     """Disk space for idle workspaces and the sandbox's package caches. The least recently used are deleted first."""
@@ -217,11 +242,12 @@ class Runner(Table):
     """A checksum that lets newer commands in `.postroom.toml` replace the runner's, unless you have edited them."""
     preview: Annotated[Preview | None, BeforeValidator(parse_preview)] = None
     """How to start the application for screenshots, such as `{ command = "npm run dev", port = 5173 }`."""
-    ci: bool = False
-    """Whether the checks get `CI=true`, so that tools such as Jest are as strict as in the project's CI."""
-    check_merge: bool = False
+    ci: bool = True
+    """Whether the checks get `CI=true`, so that tools such as Jest are as strict as in the project's CI. If it is
+    not set here, `.postroom.toml` may set it."""
+    check_merge: bool = True
     """Whether to check a change merged with its target branch, and again when that branch moves."""
-    pause_on_broken_base: bool = False
+    pause_on_broken_base: bool = True
     """Whether the runner pauses while much of the test suite fails or cannot run on the base."""
     check_rounds: Annotated[int, Field(ge=1, le=20)] = 3
     """Maximum number of turns that the agent gets in one attempt to pass the check."""
@@ -259,17 +285,19 @@ class Runner(Table):
     delegate_to: list[QueueName] = []
     """Queues in which todos created by a run are trusted. In other queues, runners wait for approval."""
     at_once: Annotated[int, Field(ge=1, le=20)] = 1
-    """Maximum number of concurrent runs. A top-level `at_once` replaces the default."""
+    """Maximum number of concurrent runs. If you set a top-level `at_once`, that is the default, and the maximum."""
     time_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
     """Timeout for the program, in seconds, over all turns of one run."""
     command_limit_s: Annotated[int, Field(ge=1, le=86_400)] = 1800
     """Timeout for each execution of `setup` or `check`, in seconds."""
     silence_limit_s: Annotated[int, Field(ge=1, le=86_400)] | None = None
     """How long the program may print nothing, in seconds. The default is 900, and no limit for a custom program."""
-    memory_limit_gb: Annotated[float, Field(gt=0, le=1_000_000)] | None = None
-    """Memory limit for each turn, setup, check or preview, including its child processes. See also `at_once`."""
-    process_limit: Annotated[int, Field(ge=1)] | None = None
-    """Maximum number of processes (not threads) in each turn, setup, check or preview. Unset means no limit."""
+    memory_limit_gb: Limit[Annotated[float, Field(gt=0, le=1_000_000)]] = None
+    """Memory limit for each turn, setup, check or preview, including its child processes, or `false` for none. By
+    default, the concurrent runs share half of the machine's memory, unless the runner has a `wrapper`."""
+    process_limit: Limit[Annotated[int, Field(ge=1)]] = None
+    """Maximum number of processes (not threads) in each turn, setup, check or preview, or `false` for no limit. The
+    default is 64 per core and at least 512, unless the runner has a `wrapper`."""
     runs_an_hour: Annotated[int, Field(ge=1)] = 20
     """Rate limit: the maximum number of runs started per hour."""
     daily_budget_usd: Annotated[float, Field(gt=0)] | None = None
@@ -319,13 +347,15 @@ class Settings(Table):
     """This machine's name in `status` and on the pages. By default, its host name at the daemon's first start."""
     lost_after_s: Annotated[int, Field(ge=60, le=30 * 86_400)] = 900
     """Seconds that another machine may be offline before this machine redoes its unpublished work."""
-    at_once: Annotated[int, Field(ge=1, le=20)] | None = None
-    """Maximum number of concurrent runs of all runners together. By default, they share half of the machine's
-    memory."""
-    daily_budget_usd: Dollars | None = None
-    """What all runners together may spend in a UTC day. At the limit, the work is saved and waits."""
-    issue_budget_usd: Dollars | None = None
-    """What one issue or task may cost, over all attempts and reviews, before Postroom asks whether to go on."""
+    at_once: Limit[Annotated[int, Field(ge=1, le=20)]] = 1
+    """Maximum number of concurrent runs of all runners together, or `false` for no limit. The default rises to the sum
+    of the runners' own `at_once`, where you have set it."""
+    daily_budget_usd: Limit[Dollars] = 50
+    """What all runners together may spend in a UTC day, or `false` for no limit. At the limit, the work is saved and
+    waits. The default rises to the sum of the runners' own `daily_budget_usd`."""
+    issue_budget_usd: Limit[Dollars] = 10
+    """What one issue or task may cost, over all attempts and reviews, before Postroom asks whether to go on, or `false`
+    for no limit. The default rises to the largest `review_budget_usd`."""
     log: Literal["text", "json"] = "text"
     """Log format: plain text, or one JSON object per line."""
     port: Annotated[int, Field(ge=0, le=65535)] = 7373
@@ -386,4 +416,5 @@ class Settings(Table):
         tables = self.model_dump_json(exclude={"config", "data"}, warnings=False)
         names = re.findall(r"\benv:(\w+)", tables)
         secrets = {name: os.environ[name] for name in names if name in os.environ}
-        return secrets | {variable: str(getattr(self, key)) for key, variable in self.origin.items()}
+        values = self.model_dump(include=set(self.origin))
+        return secrets | {variable: str(values[key]) for key, variable in self.origin.items()}

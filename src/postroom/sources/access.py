@@ -6,12 +6,19 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, BaseModel, Field
 
+from postroom.core.settings import Limit
 from postroom.forges.model import ForgeKind
 from postroom.forges.tokens import check_reference, is_app, is_gh
 
 FORGE_KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea"}
 TRACKER_KINDS = ("jira", "linear")
 """Those of `forges.connect.TRACKERS`, whose import would slow every command that reads the settings."""
+METERED_KINDS = ("gitlab", *TRACKER_KINDS)
+"""The providers at which every poll uses quota."""
+POLL_INTERVAL_S = 8
+"""With the time of the poll itself, a label is seen within ten seconds."""
+METERED_INTERVAL_S = 25
+"""A label is seen within 30 seconds."""
 DEFAULT_URLS = {
     "github": "https://github.com",
     "gitlab": "https://gitlab.com",
@@ -70,8 +77,8 @@ class ApiSettings(BaseModel):
     """Keys of the Linear teams or Jira projects to poll, such as `ENG`."""
     poll: bool = False
     """Whether to poll the repositories or projects, so that no public URL is needed."""
-    poll_interval_s: Annotated[float, Field(ge=0.05, le=86_400)] = 60
-    """Seconds between two polls of a repository or project. For GitLab, Linear and Jira, `init` writes 25."""
+    poll_interval_s: Annotated[float, Field(ge=0.05, le=86_400)] = POLL_INTERVAL_S
+    """Seconds between two polls of a repository or project. For GitLab, Linear and Jira, the default is 25."""
     replies: bool = False
     """Whether to post status, questions and failures in the issue or thread that a todo came from."""
     publish: bool = False
@@ -80,25 +87,41 @@ class ApiSettings(BaseModel):
     """Whether work on this source's private issues may be published in a public repository without approval."""
     fork: Annotated[str, AfterValidator(_check_fork)] = ""
     """A fork of the source's one repository, as `owner/name`, to which branches are pushed instead."""
-    branch: Annotated[str, AfterValidator(_check_branch)] = ""
-    """Name of an issue's branch, with `{number}` and optionally `{topic}`, such as `postroom/{number}-{topic}`."""
-    max_open_pull_requests: Annotated[int, Field(ge=1)] | None = None
-    """Further issues wait while Postroom has this many pull requests open or in progress in a repository."""
-    yield_to_pull_requests: bool = False
+    branch: Annotated[str, AfterValidator(_check_branch)] = "postroom/{number}-{topic}"
+    """Name of an issue's branch, with `{number}` and optionally `{topic}`. With `""`, the runner chooses the name."""
+    max_open_pull_requests: Limit[Annotated[int, Field(ge=1)]] = 10
+    """Further issues wait while Postroom has this many pull requests open or in progress in a repository. `false` means
+    no limit."""
+    yield_to_pull_requests: bool = True
     """Whether an issue waits while somebody else's open pull request would close it."""
-    wait_for_blockers: bool = False
+    wait_for_blockers: bool = True
     """Whether an issue waits while its tracker marks it as blocked by another open issue."""
-    respond_to: Literal["comments", "mentions", "none"] = "none"
+    respond_to: Literal["comments", "mentions", "none"] = "comments"
     """Which trusted comments on an issue or pull request reach the agent: all, those that mention Postroom, or only
-    answers and feedback on the pull request."""
-    push_to_pull_requests: bool = False
+    answers and feedback on the pull request. The default is `"none"` unless the source is a forge or tracker with
+    `poll`, `publish` or `replies`."""
+    push_to_pull_requests: bool = True
     """Whether the label or a mention on a person's pull request lets Postroom push to it. Needs `publish`."""
-    review_pull_requests: bool = False
+    review_pull_requests: bool = True
     """Whether `@NAME review`, or a review request to a bot account, starts a review. Needs `publish` and `replies`."""
     repair_authors: list[str] = []
     """Accounts such as `renovate[bot]`. If CI fails on one of their pull requests, Postroom pushes a repair to it."""
     ignore_checks: list[str] = []
     """Names of CI checks whose failure starts no repair, with `*` and `?` as wildcards."""
+
+    def fit_defaults(self, provider: str) -> None:
+        """Replace the defaults that do not suit the provider, or a source that only receives webhooks."""
+        defaults: dict[str, object] = {}
+        if provider in METERED_KINDS:
+            defaults["poll_interval_s"] = METERED_INTERVAL_S
+        if provider not in FORGE_KINDS:
+            defaults["push_to_pull_requests"] = False
+            defaults["review_pull_requests"] = False
+        has_issues = provider in FORGE_KINDS or (provider in TRACKER_KINDS and self.poll)
+        if not (has_issues and (self.poll or self.publish or self.replies)):
+            defaults["respond_to"] = "none"
+        for name in defaults.keys() - self.model_fields_set:
+            object.__setattr__(self, name, defaults[name])  # it does not count as written
 
     def check_api(self, provider: str) -> None:
         """Raise ValueError if these settings cannot work together, or with the provider."""

@@ -131,6 +131,7 @@ class Source(ApiSettings, BaseModel):
     @model_validator(mode="after")
     def check(self) -> Self:
         """Raise ValueError if a secret cannot sign, or a rule can never match."""
+        self.fit_defaults(self.provider)
         self.check_api(self.provider)
         if self.provider not in PROVIDERS and (self.secrets or not self.poll):
             raise ValueError(

@@ -5,7 +5,7 @@ import pytest
 from postroom.checking.verify.recipes import provisional
 from postroom.checking.verify.recipes.project import Project
 from postroom.checking.verify.recipes.recipe import Origin, Recipe
-from postroom.checking.verify.recipes.recipe_sources import overrides_of, resolve_recipe, with_findings
+from postroom.checking.verify.recipes.recipe_sources import RUNNER_DEFAULTS, overrides_of, resolve_recipe, with_findings
 
 LINT = [{"command": "lint"}]
 CI_IDS = {"ci.yml": "0123456789ab"}
@@ -131,3 +131,17 @@ def test_a_recipe_with_a_trials_findings_is_what_a_runner_with_them_gets(finding
     copy = Recipe.from_json(recipe.as_json())
     assert copy == recipe
     assert copy.origins == recipe.origins
+
+
+@pytest.mark.parametrize(
+    ("in_file", "runner", "ci", "origin"),
+    [
+        ({}, {}, True, Origin.DEFAULT),
+        ({"ci": False}, {}, False, Origin.FILE),
+        ({"ci": True}, {"ci": False}, False, Origin.RUNNER),
+    ],
+)
+def test_a_runners_checks_get_ci_unless_a_setting_says_otherwise(in_file, runner, ci, origin):
+    recipe = resolve_recipe(Project.of(in_file), runner, defaults=RUNNER_DEFAULTS)
+    assert recipe.ci == ci
+    assert recipe.origins["ci"] == origin

@@ -172,6 +172,13 @@ class Team:
             "POSTROOM_DATA": str(data),
         }
 
+    def pretend_cores(self, count):
+        """Let the agents that start from now on see this many cores, of which each check takes two."""
+        startup = self.data.with_name("startup")
+        startup.mkdir()
+        (startup / "sitecustomize.py").write_text(f"import os\nos.cpu_count = lambda: {count}\n")
+        self.variables["PYTHONPATH"] = str(startup)
+
     def start(self, name, *options, check=CHECK, folder=None):
         options = [*options, "--check", check] if check else options
         self.agents.append(Agent(name, options, folder=folder or self.clone, variables=self.variables))

@@ -121,7 +121,8 @@ def test_a_local_check_has_its_own_database_and_no_verdict_if_the_machine_fails(
 
 
 def test_checks_that_are_kept_apart_run_side_by_side(team, tmp_path):
-    (team.data / "postroom.toml").write_text("at_once = 2")
+    team.pretend_cores(4)
+    (team.data / "postroom.toml").write_text("at_once = 1")  # it limits only runs
     arrived = tmp_path / "arrived"
     arrived.mkdir()
     check = f"touch {arrived}/$NAME; until test -e {tmp_path}/go; do sleep 0.05; done; {CHECK}"

@@ -350,7 +350,7 @@ def test_edits_during_the_check_are_named_and_not_handed_over(team, gate):
 
 
 def test_checks_of_one_repository_take_turns(team, tmp_path):
-    (team.data / "postroom.toml").write_text("at_once = 4")
+    team.pretend_cores(4)
     lock = tmp_path / "port"
     check = f"mkdir '{lock}' || {{ touch '{lock}.clash'; exit 1; }}; {CHECK}; code=$?; rmdir '{lock}'; exit $code"
     agents = [team.start(name, "--worktree", check=check) for name in ("ann", "bob")]

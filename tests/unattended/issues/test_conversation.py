@@ -137,6 +137,18 @@ async def test_a_comment_after_the_pull_request_was_closed_can_lead_to_another(t
 
 
 @on_sqlite
+async def test_an_issue_keeps_its_branch_when_the_pattern_becomes_the_default(talk, hosted):
+    await talk.opened(branch="")
+    hosted.close(talk.ref)
+    await talk.rest()
+    del talk.settings["branch"]
+    await talk.change()
+    hosted.comment(talk.issue, "Try it the other way")
+    await talk.rest()
+    assert [pull.head for pull in hosted.pulls()] == [talk.branch, talk.branch]
+
+
+@on_sqlite
 async def test_turning_it_on_replays_no_old_comment(talk, hosted):
     await talk.begin()
     talk.settings["respond_to"] = "none"

@@ -274,7 +274,7 @@ LABEL = {"l": replace(JOINED["k"], kind="label", decided_at=20)}
         (record(WAITING, requests=LABEL, **YIELDING), 10, False),
         (record(WAITING, pull={}, **YIELDING), None, False),
         (record(work("feedback"), **YIELDING), None, False),
-        (record(WAITING), None, False),
+        (record(WAITING, settings={"yield_to_pull_requests": False}), None, False),
     ],
 )
 def test_does_it_yield_to_another_pull_request(given, yielded_at, expected):

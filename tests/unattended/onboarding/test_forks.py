@@ -59,7 +59,7 @@ def test_from_init_to_the_merge_across_a_private_fork(gitea, init, daemon, tmp_p
     assert code == 0, said
     assert "Already set up" in init(shop, "--yes")[1]
     file = tmp_path / "d/postroom.toml"
-    file.write_text(file.read_text().replace("poll_interval_s = 8", "poll_interval_s = 1"))
+    file.write_text(file.read_text().replace("poll = true", "poll = true\npoll_interval_s = 1"))
     gitea.label(issue := gitea.open_issue())
 
     def branches(repository):

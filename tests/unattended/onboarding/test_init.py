@@ -30,7 +30,6 @@ def test_init_and_a_label_lead_to_a_checked_pull_request(hosted, init, tmp_path)
     assert "postroom" in hosted.labels()
     [source] = tomllib.loads((tmp_path / "d/postroom.toml").read_text())["source"]
     assert source["accounts"] == ["owner"]
-    assert source["respond_to"] == "comments"
     hosted.open_issue("Not for Postroom")
     hosted.label(issue := hosted.open_issue())
     with serve(tmp_path / "d"):
@@ -132,7 +131,7 @@ def test_a_private_repository_with_an_ssh_alias_and_the_reviewers_own_token(gite
     code, said = init(shop, "--yes", "--url", gitea.url, "--program", "../bin/fixer", GITEA_TOKEN=gitea.tokens["owner"])
     assert code == 0, said
     file = tmp_path / "d/postroom.toml"
-    file.write_text(file.read_text().replace("poll_interval_s = 8", "poll_interval_s = 1"))
+    file.write_text(file.read_text().replace("poll = true", "poll = true\npoll_interval_s = 1"))
     gitea.label(issue := gitea.open_issue())
     with serve(tmp_path / "d", GIT_SSH_COMMAND="false"):
         wait_until(lambda: "ready for review" in str(gitea.comments(issue)))

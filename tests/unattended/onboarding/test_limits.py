@@ -1,11 +1,11 @@
-"""The limits that `init` writes and `doctor` proves."""
+"""The limits that follow the size of the machine, and that `doctor` proves."""
 
 import pytest
 
 from postroom.cli import doctor
+from postroom.core.machine_limits import Capacity
 from postroom.core.settings import Runner
 from postroom.unattended.onboarding import limits
-from postroom.unattended.onboarding.limits import Capacity, suggest_limits
 from requirements import require
 
 
@@ -19,7 +19,8 @@ from requirements import require
     ],
 )
 def test_the_limits_follow_the_size_of_the_machine(capacity, at_once, memory_gb, processes):
-    assert suggest_limits(capacity, at_once=at_once) == {"memory_limit_gb": memory_gb, "process_limit": processes}
+    assert capacity.share_memory_gb(at_once) == memory_gb
+    assert capacity.process_limit == processes
 
 
 def test_a_container_has_its_own_size(tmp_path):

@@ -74,7 +74,7 @@ def update(file, monkeypatch):
         loaded = settings_loader.load({"data": file.parent}, {})
         location = Location(kind="github", url="https://github.com", repository="acme/shop")
         plan = Plan(file=file, data=file.parent, location=location)
-        plan.offer_newer_settings()
+        plan.begin_update()
         planner = RecipePlanner(
             plan=plan, settings=loaded, flags={}, dialog=MagicMock(), ask_agent=False, budget=Budget()
         )

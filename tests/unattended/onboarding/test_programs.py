@@ -86,11 +86,11 @@ def test_a_subscriber_is_asked_about_budgets(subscriber, tmp_path, monkeypatch, 
     location = Location(kind="github", url="https://github.com", repository="acme/shop")
     plan = Plan(file=tmp_path / "postroom.toml", data=tmp_path, location=location)
     plan.tables["runner"] = {"name": "fixer", "queues": ["a"], "program": "claude", "repository": str(tmp_path)}
-    plan.plan_limits(Settings(data=tmp_path, config=plan.file))
+    plan.read_limits(Settings(data=tmp_path, config=plan.file))
     programs.offer_budgets(plan, data=tmp_path, dialog=dialog)
     assert dialog.confirm.called == has_subscription
-    assert plan.tables[""].get("issue_budget_usd") == budget_usd
-    assert plan.tables[""]["at_once"] == 1
+    assert plan.limits.issue_budget_usd == budget_usd
+    assert plan.tables.get("") == (None if budget_usd else {"daily_budget_usd": False, "issue_budget_usd": False})
     assert ("at list prices" in describe_limits(plan.limits)) == bool(budget_usd)
 
 

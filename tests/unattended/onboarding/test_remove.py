@@ -5,7 +5,6 @@ import tomllib
 
 import pytest
 
-from postroom.unattended.onboarding.limits import PROPOSED
 from processes import serve, wait_until
 from standins.forges.driver import git
 
@@ -31,7 +30,7 @@ def test_a_shared_token_goes_with_its_last_source(github, init, daemon, tmp_path
     assert token.exists()
     assert not login.exists()
     others = {kind: before[kind][1:] for kind in ("source", "runner")}
-    assert tomllib.loads(file.read_text()) == PROPOSED._asdict() | others
+    assert tomllib.loads(file.read_text()) == {"format": 2} | others
     assert "nothing to remove" in init(shop, "--remove", "--yes")[1]
     assert len(github.server.requests) == requests
 
@@ -39,7 +38,7 @@ def test_a_shared_token_goes_with_its_last_source(github, init, daemon, tmp_path
         assert init(blog, "remove", before["source"][1]["name"], name="source")[0] == 0
         assert not token.exists()
         assert init(blog, "--remove", "--yes")[0] == 0
-        assert tomllib.loads(file.read_text()) == PROPOSED._asdict()
+        assert tomllib.loads(file.read_text()) == {"format": 2}
 
 
 @pytest.mark.journey

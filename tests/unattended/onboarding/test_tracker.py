@@ -3,7 +3,6 @@
 import tomllib
 
 from cli.in_process import Keyboard
-from postroom.unattended.onboarding.limits import PROPOSED
 from postroom.unattended.onboarding.trackers import TOKEN_PARTS
 from processes import wait_until
 
@@ -53,7 +52,7 @@ def test_a_label_in_the_tracker_leads_to_a_pull_request_and_remove_undoes_it(
     [pull] = github.pulls()
     assert f"{standalone.name}-1".lower() in pull.head.lower()
     assert init(shop, "--remove", "--yes")[0] == 0
-    assert tomllib.loads(file.read_text()) == PROPOSED._asdict()
+    assert tomllib.loads(file.read_text()) == {"format": 2}
     assert list(tmp_path.glob("d/tokens/*")) == []
 
 

@@ -12,13 +12,14 @@ import pytest
 from checking.detect.projects import IMPORT_CART, NODE, SHOP, under, workflow
 from cli.in_process import Keyboard
 from postroom.core.request import call
-from postroom.unattended.onboarding.limits import Capacity, suggest_limits
 from postroom.unattended.onboarding.trial_process import run_trial
 from processes import wait_until
 from requirements import require
 from sandbox.support import write_script
 from standins.forges.web import Reply
 from standins.forges.web import serve as serve_web
+
+RUNNER_DEFAULTS = {"reuse_workspace", "ci", "check_merge", "pause_on_broken_base", "memory_limit_gb", "process_limit"}
 
 
 def test_a_project_in_a_subfolder_gets_a_check_that_can_fail(begin, tmp_path):
@@ -27,12 +28,14 @@ def test_a_project_in_a_subfolder_gets_a_check_that_can_fail(begin, tmp_path):
     assert "passes, and fails on broken code: make test" in said
     assert runner["directory"] == "apps/web"
     assert runner["check"] == "make test"
-    assert runner["reuse_workspace"]
-    assert runner["pause_on_broken_base"]
-    assert runner["process_limit"] == suggest_limits(Capacity.read())["process_limit"]
-    assert "memory_limit_gb" not in runner
     text = (tmp_path / "d/postroom.toml").read_text()
-    assert all(each in text for each in ("\n\n[[source]]\n", "at_once = 1", "issue_budget_usd = 10")), text
+    assert "\n\n[[source]]\n" in text
+    written = tomllib.loads(text)
+    assert written.keys() == {"format", "source", "runner"}
+    assert not runner.keys() & RUNNER_DEFAULTS
+    [source] = written["source"]
+    connection = {"name", "provider", "url", "repositories", "token", "queue", "accounts"}
+    assert source.keys() - connection == {"require_label", "poll", "publish", "replies"}
     assert "[[runner]]" not in said
     assert "Add the label" in said
 
@@ -82,18 +85,15 @@ def test_the_sandbox_learns_a_local_mirror_and_doctor_proves_the_boundary(begin,
 def test_update_replaces_a_check_that_fails_its_trial_and_keeps_the_users_settings(begin, tmp_path):
     _, runner = begin(SHOP, "--no-trial", "--check", "true")
     file = tmp_path / "d/postroom.toml"
-    newer = ("reuse_workspace", "pause_on_broken_base", "respond_to", "poll_interval_s", "accounts", "memory_limit")
-    lines = [line for line in file.read_text().splitlines() if not line.startswith(newer)]
-    file.write_text(
-        "\n".join(lines).replace("at_once = 1", "").replace("[[runner]]", "[[runner]]\nat_once = 3  # mine")
-    )
+    lines = [line for line in file.read_text().splitlines() if not line.startswith(("accounts", "publish_to"))]
+    file.write_text("\n".join(lines).replace("[[runner]]", "[[runner]]\nat_once = 3  # mine"))
     _, runner = begin({}, "--update")
     [source] = tomllib.loads(file.read_text())["source"]
     assert runner["check"] == "make test"
-    assert runner["reuse_workspace"]
-    assert runner["pause_on_broken_base"]
-    assert runner.items() >= suggest_limits(Capacity.read(), at_once=3).items()
-    assert source["respond_to"] == "comments"
+    assert runner["publish_to"] == source["name"]
+    assert source["accounts"] == ["bot"]
+    assert not runner.keys() & RUNNER_DEFAULTS
+    assert "respond_to" not in source
     assert "at_once = 3  # mine" in file.read_text()
 
 

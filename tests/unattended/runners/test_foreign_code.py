@@ -44,6 +44,7 @@ async def test_a_fork_gets_no_secrets_and_a_home_of_its_own(rig, isolation):
     require("git-crypt")
     sh(rig.shop, "git-crypt init; commit .gitattributes 'vault filter=git-crypt'; commit vault plain; commit fix")
     settings = isolation | {"acts_as": "claude", "copy": [".env"], "environment": {"DEPLOY": "hunter"}}
+    settings["reuse_workspace"] = False  # a kept workspace keeps its home
     script = f"sh probe agent; echo x >> fix; touch vault {say('Done')}"
     setup = "sh probe setup; echo planted > ~/.profile"
     await rig.configure(script, setup=setup, check="sh probe check", **settings)

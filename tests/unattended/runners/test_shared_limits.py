@@ -8,7 +8,6 @@ import pytest
 
 from engines import on_sqlite
 from patience import PATIENCE_S
-from postroom.core.machine_limits import Capacity, MachineLimits
 from postroom.core.settings import Runner
 from postroom.server.app import create_app
 from postroom.server.collaborators import Collaborators
@@ -34,17 +33,6 @@ async def question_of(rig, id):
         while (todo := await rig.boss.get(id)).blocked != "answer":
             await asyncio.sleep(0.02)
     return todo.note
-
-
-def test_a_runners_defaults_follow_the_machine(monkeypatch):
-    monkeypatch.setattr(Capacity, "read", lambda: Capacity(32, 8))
-    written = {"name": "fixer", "queues": ["a"], "program": "claude", "repository": "."}
-    runner = MachineLimits(at_once=4).apply_to(Runner(**written))
-    assert runner.at_once == 4
-    assert runner.memory_limit_gb == 4
-    explicit = Runner(**written, at_once=1, memory_limit_gb=9)
-    assert MachineLimits(at_once=4).apply_to(explicit) == explicit
-    assert MachineLimits().apply_to(Runner(**written)) == Runner(**written)
 
 
 async def test_runners_take_turns_by_priority_and_then_by_age(rig):

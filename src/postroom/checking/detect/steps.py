@@ -19,7 +19,7 @@ from postroom.checking.verify.execution.verifier import Verifier
 from postroom.checking.verify.model import CheckResult
 from postroom.checking.verify.recipes.project import Project
 from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import resolve_recipe
+from postroom.checking.verify.recipes.recipe_sources import RUNNER_DEFAULTS, resolve_recipe
 from postroom.checking.verify.results import Results, digest
 from postroom.core.caller import TRIAL_RUN
 from postroom.core.checks import Check
@@ -152,7 +152,7 @@ class TrialSteps:
         in_file = Project.read(self.git, self.commit)
         if not self.request.reads_file:
             in_file = Project(directory=in_file.directory, tests=in_file.tests, ci=in_file.ci, preview=in_file.preview)
-        return resolve_recipe(in_file, self.request.commands)
+        return resolve_recipe(in_file, self.request.commands, defaults=RUNNER_DEFAULTS)
 
     @property
     def shell(self) -> Shell:

@@ -25,7 +25,7 @@ from postroom.checking.verify.execution.verifier import Verifier
 from postroom.checking.verify.outcome import CannotCheck
 from postroom.checking.verify.recipes.project import Project
 from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import resolve_recipe
+from postroom.checking.verify.recipes.recipe_sources import RUNNER_DEFAULTS, resolve_recipe
 from postroom.checking.verify.reporting.report import ChangeReport
 from postroom.checking.verify.testing.commands import one_line
 from postroom.core.dialog import Dialog
@@ -113,7 +113,9 @@ class LocalCheck:
     def _choose_recipe(self, source: Repository, revisions: Revisions, folder: Path, changed: set[str]) -> Recipe:
         given = self.options.check
         flags = {"check": given} if given else {}
-        written = resolve_recipe(Project.read(source, revisions.base.commit), self.configuration.commands, flags=flags)
+        defaults = RUNNER_DEFAULTS if self.configuration.runner and not given else None
+        in_file = Project.read(source, revisions.base.commit)
+        written = resolve_recipe(in_file, self.configuration.commands, flags=flags, defaults=defaults)
         memory = folder / _LAST_COMMAND
         return choose_recipe(written, memory=memory, root=self.clone.folder, changed=changed, dialog=self.dialog)
 

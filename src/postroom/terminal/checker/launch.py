@@ -106,7 +106,7 @@ def start_checker(
         time=int(time.time()),
         sandbox=replace(sandbox, command_limit_s=options.timeout_s or sandbox.command_limit_s),
         secrets=configuration.environment.secrets | find_in_command(options.command) | options.templates.secrets,
-        at_once=(settings and settings.at_once) or max(1, (os.cpu_count() or 1) // 2),
+        at_once=max(1, (os.cpu_count() or 1) // 2),
         agent=agent,
     )
     log = data_folder() / "checkers" / f"{agent}.log"

@@ -1,12 +1,12 @@
-"""Choose a runner's limits on memory and processes for this machine, and prove that they are enforced."""
+"""Describe a machine's limits, and prove that a runner's limits on memory and processes are enforced."""
 
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from postroom.core.machine_limits import Capacity, MachineLimits
+from postroom.core.machine_limits import MachineLimits
 from postroom.core.redaction import Redactor
-from postroom.core.settings import Runner, Settings
+from postroom.core.settings import Runner
 from postroom.programs.accounts import variables_of
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for
@@ -14,23 +14,9 @@ from postroom.sandbox.shell import Shell
 from postroom.sandbox.wrapper import SHARED_SOCKET
 from postroom.unattended.runners.configuration.variants import config_of
 
-PROPOSED = MachineLimits(at_once=1, daily_budget_usd=50, issue_budget_usd=10)
-"""For a machine's first runner."""
 PROOF_TIMEOUT_S = 15
 _HOLD_67_MB = 'x=x; while test ${#x} -lt 60000000; do x="$x$x"; done; sleep 60; :'
 _START_30_PROCESSES = "sleep 60 & " * 30 + "wait"
-
-
-def suggest_limits(capacity: Capacity, *, at_once: int = 1) -> dict[str, float]:
-    """Return a runner's limits on memory and processes."""
-    processes = min(max(512, 64 * capacity.cores), capacity.tasks / 2)
-    return {"memory_limit_gb": capacity.share_memory_gb(at_once), "process_limit": int(processes)}
-
-
-def choose_limits(settings: Settings) -> MachineLimits:
-    """Propose limits with a machine's first runner. For a later one, they would change how the others behave."""
-    written = MachineLimits.of(settings)
-    return written if settings.runner or any(written) else PROPOSED
 
 
 def describe_limits(limits: MachineLimits) -> str:

@@ -9,7 +9,7 @@ from pathlib import Path
 from postroom.core import settings_loader
 from postroom.core.settings import Runner
 from postroom.errors import Invalid, NotFound
-from postroom.forges.connect import FORGES, connect, locate
+from postroom.forges.connect import connect, locate
 from postroom.forges.credentials import Credential, resolve
 from postroom.forges.errors import Denied, ForgeError
 from postroom.forges.forge import Forge
@@ -28,21 +28,6 @@ from postroom.unattended.onboarding.team import Team
 KINDS: dict[str, ForgeKind] = {"github": "github", "gitlab": "gitlab", "gitea": "gitea", "forgejo": "gitea"}
 LABEL = "postroom"
 LABEL_DESCRIPTION = "Postroom works on this issue"
-POLL_INTERVAL_S = 8
-"""With the time of the poll itself, a label is seen within ten seconds."""
-METERED_INTERVAL_S = 25
-"""For a service on which every poll uses quota. A label is seen within 30 seconds."""
-NEWER_FOR_SOURCE = {
-    "respond_to": "comments",
-    "poll_interval_s": POLL_INTERVAL_S,
-    "branch": "postroom/{number}-{topic}",
-    "max_open_pull_requests": 10,
-    "yield_to_pull_requests": True,
-    "wait_for_blockers": True,
-    "push_to_pull_requests": True,
-    "review_pull_requests": True,
-}
-"""The settings that `init` gives a new source, and that `--update` offers to an older one."""
 
 
 class Plan(RunnerPlan):
@@ -100,7 +85,7 @@ class Plan(RunnerPlan):
         if self.location.fork:
             table["fork"] = self.location.fork
         table.update(token=token, queue=self.queue, require_label=True, poll=True, publish=True, replies=True)
-        self.tables["source"] = table | self._newer_settings()
+        self.tables["source"] = table
 
     def adopt_team_recipe(self) -> None:
         """Give a new runner the setup and checks of the other machines, if they have written any."""
@@ -132,13 +117,10 @@ class Plan(RunnerPlan):
                 f"another machine polls this repository as {name}, and you have a source of that name", hint=hint
             )
 
-    def offer_newer_settings(self) -> None:
-        self._offer("source", self.source, self._newer_settings())
-        super().offer_newer_settings()
-
-    def _newer_settings(self) -> dict[str, object]:
-        is_metered = FORGES[self.location.kind].is_metered
-        return {**NEWER_FOR_SOURCE, "poll_interval_s": METERED_INTERVAL_S if is_metered else POLL_INTERVAL_S}
+    def begin_update(self) -> None:
+        if self.source:
+            self.tables["source"] = {"name": self.source.name}
+        super().begin_update()
 
     def write(self, credential: Credential) -> None:
         """Save the token, then the tables."""

@@ -74,8 +74,8 @@ def offer_reviewer(plan: RunnerPlan, named: str | None, *, dialog: Dialog) -> No
 
 
 def offer_budgets(plan: RunnerPlan, *, data: Path, dialog: Dialog) -> None:
-    """Ask before the proposed budgets are written for a subscription, which is not billed by use."""
-    if not (dialog.may_ask and plan.proposes_limits):
+    """Ask whether the default budgets should apply to a subscription, which is not billed by use."""
+    if not (dialog.may_ask and plan.may_drop_budgets):
         return
     program = variants(plan.planned_runner)[0]
     unconfined = program.model_copy(update={"sandbox": False})  # the sandbox's own login may come later

@@ -14,13 +14,13 @@ from postroom.checking.verify.causes import end_with_cause
 from postroom.checking.verify.recipes.project import FILE
 from postroom.checking.verify.recipes.recipe import Recipe
 from postroom.core.dialog import Dialog
+from postroom.core.machine_limits import MachineLimits
 from postroom.core.settings import Runner, Settings
 from postroom.git.repository import Git
 from postroom.programs.personal.server_variables import reserve_for_servers
 from postroom.programs.variants import variants
 from postroom.sandbox.environment import Secrets
 from postroom.unattended.onboarding import plan
-from postroom.unattended.onboarding.limits import choose_limits
 from postroom.unattended.onboarding.trial_process import run_trial
 from postroom.unattended.runners.configuration.variants import config_of, tried_commands
 
@@ -54,7 +54,7 @@ def prove(
 
     With a `budget`, the agent is offered if the search falls short, or starts at once if that `is_agreed`.
     """
-    variant = choose_limits(settings).apply_to(variants(runner)[0])
+    variant = MachineLimits.of(settings).apply_to(variants(runner)[0])
     config = config_of(variant, settings.data.resolve(), private=secrets.files)
     request = TrialRequest(
         config=config.sandbox_config,

@@ -41,8 +41,6 @@ class RecipePlanner:
         plan = self.plan
         runner = plan.planned_runner
         in_file = read_project(runner)
-        if in_file.ci is not None:
-            plan.tables["runner"].pop("ci", None)
         recipe = Project.of_runner(commands_of(runner)).recipe_settings
         problem = proof.recall(runner, recipe_of(runner), self.settings) if self.flags else None
         if problem and not problem.has_passed and len(runner.checks) == 1:  # as a search leaves its failed guess

@@ -7,19 +7,16 @@ from typing import Any
 
 from postroom.checking.verify.recipes.project import RECIPE_SETTINGS, Project
 from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.core.machine_limits import NO_LIMITS, Capacity, MachineLimits
+from postroom.core.machine_limits import NO_LIMITS, MachineLimits
 from postroom.core.settings import Runner, Settings
 from postroom.errors import NotFound
 from postroom.programs import KNOWN, Program, program_for
 from postroom.programs.variants import program_of, variants
-from postroom.sources.settings import Source
 from postroom.unattended.onboarding import document
 from postroom.unattended.onboarding.checkout import Checkout
-from postroom.unattended.onboarding.limits import choose_limits, suggest_limits
 from postroom.unattended.runners.configuration.variants import commands_of, written_settings
 
-NEWER_FOR_RUNNER = {"reuse_workspace": True, "ci": True, "check_merge": True, "pause_on_broken_base": True}
-"""The settings that `init` gives a new runner, and that `--update` offers to an older one."""
+_BUDGETS = ("daily_budget_usd", "issue_budget_usd")
 
 
 class RunnerPlan:
@@ -50,41 +47,27 @@ class RunnerPlan:
         """The new tables, or the changes to those that exist. A value of None removes a setting."""
         self.limits = NO_LIMITS
         """Those of the machine, once the plan is written."""
+        self.may_drop_budgets = False
+        """Whether the budgets are the defaults, and no other runner depends on them."""
         self._suggested: list[list[str]] = []
         """The arguments that this plan has chosen, and so may replace."""
 
-    def plan_limits(self, settings: Settings) -> None:
-        self.limits = choose_limits(settings)
-        if self.limits != MachineLimits.of(settings):
-            self.tables[document.TOP_LEVEL] = self.limits._asdict()
-
-    @property
-    def proposes_limits(self) -> bool:
-        return document.TOP_LEVEL in self.tables
+    def read_limits(self, settings: Settings) -> None:
+        self.limits = MachineLimits.of(settings)
+        has_budget = bool(settings.model_fields_set & set(_BUDGETS))
+        self.may_drop_budgets = not (settings.runner or has_budget)
 
     def drop_budgets(self) -> None:
-        self.limits = MachineLimits(at_once=self.limits.at_once)
-        self.tables[document.TOP_LEVEL] = {"at_once": self.limits.at_once}
+        self.limits = self.limits._replace(daily_budget_usd=None, issue_budget_usd=None)
+        self.tables[document.TOP_LEVEL] = dict.fromkeys(_BUDGETS, False)
 
-    def _suggest_limits(self, at_once: int) -> dict[str, float]:
-        suggested = suggest_limits(Capacity.read(), at_once=at_once)
-        if self.limits.at_once:  # the default follows that
-            del suggested["memory_limit_gb"]
-        return suggested
-
-    def offer_newer_settings(self) -> None:
-        """Add to existing tables the settings that `init` would write today. What the user has written stays."""
-        newer: dict[str, Any] = dict(NEWER_FOR_RUNNER)
-        if self.publish_to:
-            newer["publish_to"] = self.publish_to
-        if self.runner and not self.runner.wrapper:  # a container engine's processes cannot be seen
-            newer |= self._suggest_limits(self.runner.at_once)
-        self._offer("runner", self.runner, newer)
-
-    def _offer(self, kind: str, table: Runner | Source | None, newer: Mapping[str, Any]) -> None:
-        if table:
-            missing = {key: value for key, value in newer.items() if key not in table.model_fields_set}
-            self.tables[kind] = {"name": table.name, **missing}
+    def begin_update(self) -> None:
+        """Let the later steps change the tables that exist. A runner that names no source to publish to gets one."""
+        if not self.runner:
+            return
+        self.tables["runner"] = {"name": self.runner.name}
+        if self.publish_to and "publish_to" not in self.runner.model_fields_set:
+            self.tables["runner"]["publish_to"] = self.publish_to
 
     @property
     def planned_runner(self) -> Runner:
@@ -160,8 +143,6 @@ class RunnerPlan:
             "directory": checkout.directory,
             "serves": list(self.serves),
             "publish_to": self.publish_to,
-            **NEWER_FOR_RUNNER,
-            **self._suggest_limits(1),
         }
         self.tables["runner"] = {key: value for key, value in table.items() if value}
 

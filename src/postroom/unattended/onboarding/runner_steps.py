@@ -69,12 +69,12 @@ class RunnerSteps:
         )
 
     def begin(self, checkout: Checkout) -> None:
-        """Plan a new runner, or with `--update` the settings that an existing one lacks."""
-        self.plan.plan_limits(self.settings)
+        """Plan a new runner, or with `--update` changes to an existing one."""
+        self.plan.read_limits(self.settings)
         if not self.plan.has_runner:
             self.plan.add_runner(checkout, program=self.options.program)
         if self.options.update:
-            self.plan.offer_newer_settings()
+            self.plan.begin_update()
 
     def propose(self) -> None:
         """Plan what can be decided without running anything."""

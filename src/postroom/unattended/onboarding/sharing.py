@@ -9,7 +9,7 @@ from postroom.checking.detect.model import TrialOutcome
 from postroom.checking.verify.recipes import provisional
 from postroom.checking.verify.recipes.project import FILE, Project
 from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import resolve_recipe
+from postroom.checking.verify.recipes.recipe_sources import RUNNER_DEFAULTS, resolve_recipe
 from postroom.core.dialog import Dialog
 from postroom.core.settings import Runner, Settings
 from postroom.git.repository import Git
@@ -30,7 +30,7 @@ def read_project(runner: Runner) -> Project:
 
 def recipe_of(runner: Runner) -> Recipe:
     """Return the recipe that a run would use."""
-    return resolve_recipe(read_project(runner), commands_of(runner))
+    return resolve_recipe(read_project(runner), commands_of(runner), defaults=RUNNER_DEFAULTS)
 
 
 @dataclass(kw_only=True)

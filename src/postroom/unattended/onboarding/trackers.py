@@ -21,22 +21,13 @@ from postroom.sources import saved_tokens
 from postroom.sources.access import DEFAULT_URLS, ApiSettings
 from postroom.sources.settings import Source
 from postroom.unattended.onboarding.options import Options
-from postroom.unattended.onboarding.plan import LABEL, METERED_INTERVAL_S, Plan, create_labels, free_name, read_settings
+from postroom.unattended.onboarding.plan import LABEL, Plan, create_labels, free_name, read_settings
 
 TOKEN_PARTS = {
     "linear": {"LINEAR_API_KEY": "API key"},
     "jira": {"JIRA_EMAIL": "E-mail address", "JIRA_API_TOKEN": "API token"},
 }
 """The variable and the question for each part of a token. Colons join the parts, of which the last is secret."""
-_SOURCE_SETTINGS = {
-    "require_label": True,
-    "poll": True,
-    "publish": True,
-    "replies": True,
-    "wait_for_blockers": True,
-    "poll_interval_s": METERED_INTERVAL_S,
-    "respond_to": "comments",
-}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -80,7 +71,7 @@ class TrackerSteps:
         table.update(token=token, projects=[project], queue=plan.queue)
         if label != LABEL:
             table["trigger_label"] = label
-        table.update(_SOURCE_SETTINGS)
+        table.update(require_label=True, poll=True, publish=True, replies=True)
         plan.tables["source:tracker"] = table
         return cls(source=Source.model_validate(table), project=project, credential=credential)
 

@@ -18,7 +18,7 @@ from postroom.unattended.onboarding import forks
 from postroom.unattended.onboarding.checkout import Checkout
 from postroom.unattended.onboarding.connect import find_forge
 from postroom.unattended.onboarding.options import Options
-from postroom.unattended.onboarding.plan import KINDS, NEWER_FOR_SOURCE, read_settings
+from postroom.unattended.onboarding.plan import KINDS, read_settings
 from postroom.unattended.rehearsal.stage import PYTHON, TOKEN, Stage
 
 NAME = "rehearsal"
@@ -48,7 +48,6 @@ class Target:
             "accounts": [access.account],
             **({"trusted_authors": [access.account]} if is_bot else forks.trust(access)),
             **dict.fromkeys(("require_label", "poll", "publish", "replies"), True),
-            **NEWER_FOR_SOURCE,
             "trigger_label": str(stage.name),
             "branch": stage.name.branch,
             "poll_interval_s": 3600,

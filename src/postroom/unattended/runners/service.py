@@ -87,7 +87,10 @@ class Runners:
             list_reserved=list_reserved,
         )
         self.machines = machines
-        self._overridden_limits = settings.model_dump(include=settings.origin.keys() & MachineLimits._fields)
+        overridden = settings.origin.keys() & MachineLimits._fields
+        self._overridden_limits = {name: getattr(settings, name) for name in overridden}
+        if "at_once" in overridden:
+            self._overridden_limits["is_at_once_default"] = False
         self._team_settings = settings.model_dump(include={"pages_url", "lost_after_s"}, exclude_unset=True)
         self.shared_logs = SharedLogs(self.db, data=self.data, daemon=machines.daemon)
         self._scheduler.secrets.learn({"database": settings.database, "token": settings.token_file.read_text()})

@@ -14,7 +14,7 @@ import psycopg
 import tomlkit
 
 from postroom.core.address import ADMIN_TOKEN, SOCKET
-from postroom.unattended.onboarding.plan import NEWER_FOR_SOURCE
+from postroom.core.conversion.settings import FORMAT
 from standins.forges.driver import git
 from standins.forges.gitea import write_key
 
@@ -75,22 +75,15 @@ class Daemon:
         arguments = ["-c", AGENT, "agent", str(self.data), url.rpartition(":")[2], sys.executable]
         runner |= {"program": "bash", "arguments": arguments}
         runner |= {"runs_an_hour": 10_000, "at_once": 2}
-        if self.launcher.has_dispositions:
-            newer = {name: value for name, value in NEWER_FOR_SOURCE.items() if name in self.launcher.source_settings}
-            source = newer | source
-            if self.launcher.is_release:
-                runner["evidence"] = True
-            else:
-                runner |= {"publish_to": "forge", "check_merge": True}
-            runner |= {"check": "true", "author": "bot <bot@example.test>"}
-            signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
-            for name, value in signing.items():
-                git(self.data / "shop", "config", name, value)
+        runner |= {"publish_to": "forge", "check": "true", "author": "bot <bot@example.test>"}
+        signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
+        for name, value in signing.items():
+            git(self.data / "shop", "config", name, value)
         adapt_runner(runner)
         chat = {"name": "chat", "provider": "slack", "secrets": ["secret"], "rule": [{"name": "everything"}]}
         chat |= {"publish": True, "disclose": True, "trusted_authors": ["U1"], "todos_per_issue": 100}
-        sources = [source] if self.launcher.is_release else [source, chat]
-        (self.data / "postroom.toml").write_text(tomlkit.dumps({"source": sources, "runner": [runner]}))
+        settings = {"format": FORMAT, "source": [source, chat], "runner": [runner]}
+        (self.data / "postroom.toml").write_text(tomlkit.dumps(settings))
 
     def start(self):
         """Start or restart. A killed daemon's leases are ended, as time would end them."""

@@ -5,6 +5,7 @@ import asyncio
 import tomlkit
 
 from patience import PATIENCE_S
+from postroom.core.conversion.settings import FORMAT
 from postroom.queue.todos.requests import NewTodo
 from postroom.unattended.issues.effects import DAEMON
 from postroom.unattended.issues.publishing.evidence_store import EvidenceStore
@@ -23,7 +24,9 @@ def configure(data, hosted, *, account="bot", runner=(), **source):
     (data / "forge-token").write_text(hosted.tokens[account])
     access = {"provider": hosted.kind, "url": hosted.url, "token": f"file:{data}/forge-token", "secrets": ["secret"]}
     agent = {"program": "sh", "arguments": [f"{data}/agent"], "repository": f"{data}/shop", "runs_an_hour": 10_000}
+    agent["check_merge"] = False  # or a move of the base would start a process in any test
     settings = {
+        "format": FORMAT,
         "source": [{"name": "forge", **access, "replies": True, "publish": True, **source}],
         "runner": [{"name": "fixer", "queues": ["inbox"], **agent, "check": "test -f README.md", **dict(runner)}],
     }
@@ -51,16 +54,16 @@ async def settle(post):
         if not (passing := [id for id, note, reason in failed if PASSING_FAULT.search(note) and not reason]):
             break
         for id in passing:
-            await post.app.state.todos.run_now(DAEMON, id)
+            await post.app.state.services.todos.run_now(DAEMON, id)
     return [note for _, note, _ in failed]
 
 
 async def settle_rechecks(post):
     """Wait until no evidence is due, and the pull requests show it."""
-    database = post.app.state.database
+    database = post.app.state.services.database
     async with asyncio.timeout(PATIENCE_S):
         while await EvidenceStore(database).next_due(
-            post.app.state.outbox.daemon, runners=["fixer"], sources=["forge"]
+            post.app.state.services.outbox.daemon, runners=["fixer"], sources=["forge"]
         ):
             await asyncio.sleep(0.05)
     return await settle(post)
@@ -80,7 +83,7 @@ async def run_until_idle(post):
     failed = """
         select id, note, reason from todos where queue = '_outbox' and state <> 'done' and note is not null order by id
     """
-    database = post.app.state.database
+    database = post.app.state.services.database
     async with asyncio.timeout(PATIENCE_S):
         with database.signals.watch() as changes:
             while await database.transaction(lambda tx: tx.execute(busy)):
@@ -94,7 +97,7 @@ class Project:
     """One labelled issue, and the in-process daemon that works on it."""
 
     def __init__(self, post, hosted):
-        self.post, self.hosted, self.state = post, hosted, post.app.state
+        self.post, self.hosted, self.state = post, hosted, post.app.state.services
         self.folder = post.settings.data / "shop"
         self.repository = hosted.name
         self.issue = hosted.open_issue()

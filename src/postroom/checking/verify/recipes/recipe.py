@@ -32,6 +32,7 @@ class Origin(StrEnum):
     RUNNER = "runner"
     PROVISIONAL = "runner (provisional)"
     FILE = FILE
+    DEFAULT = "default"
 
 
 @dataclass(frozen=True)

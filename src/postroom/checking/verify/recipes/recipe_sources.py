@@ -11,15 +11,22 @@ from postroom.git.repository import Git
 
 _CHECK_SETTINGS = {"check", "only", "coverage", "checks", "unchecked", "left_out", "from_ci"}
 """These belong together, so a source that names the check takes none of them from later sources."""
+RUNNER_DEFAULTS = Project(ci=True)
+"""What a runner's checks get if neither the runner nor the file decides."""
 
 
 def read_recipe(git: Git, base: str, runner: Mapping[str, Any]) -> Recipe:
     """Return the recipe for changes to a revision, given a runner's settings; raise BrokenProject."""
-    return resolve_recipe(Project.read(git, base), runner, base=base)
+    return resolve_recipe(Project.read(git, base), runner, defaults=RUNNER_DEFAULTS, base=base)
 
 
 def resolve_recipe(
-    in_file: Project, runner: Mapping[str, Any], *, flags: Mapping[str, str] | None = None, base: str = ""
+    in_file: Project,
+    runner: Mapping[str, Any],
+    *,
+    flags: Mapping[str, str] | None = None,
+    defaults: Project | None = None,
+    base: str = "",
 ) -> Recipe:
     """Return the recipe in which each setting comes from the first source that has it.
 
@@ -28,7 +35,10 @@ def resolve_recipe(
     values: dict[str, Any] = {}
     origins: dict[str, Origin] = {}
     closed: set[str] = set()
-    for origin, source in _list_sources(in_file, runner, flags or {}):
+    sources = _list_sources(in_file, runner, flags or {})
+    if defaults:
+        sources.append((Origin.DEFAULT, defaults))
+    for origin, source in sources:
         for name, value in vars(source).items():
             if value is not None and name not in closed:
                 values[name] = value
