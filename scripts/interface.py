@@ -89,6 +89,8 @@ def _routes(app: FastAPI) -> Iterator[str]:
     definitions = document["components"]["schemas"]
     for path, operations in document["paths"].items():
         for method, operation in operations.items():
+            if operation.get("x-internal"):
+                continue
             route = name(method, path)
             yield route
             for parameter in operation.get("parameters", []):

@@ -17,8 +17,8 @@ from unattended.issues.webhooks import configure
 @pytest.fixture
 async def webhooks(post):
     await configure(post, "github")
-    await post.app.state.todos.add_queues(["inbox"])
-    return post.app.state.webhooks
+    await post.app.state.services.todos.add_queues(["inbox"])
+    return post.app.state.services.webhooks
 
 
 def issue(number, action="opened", *, author="ann", sender=None, text="Empty", **more):

@@ -33,7 +33,7 @@ async def test_stored_bodies_are_loaded_one_at_a_time(post, anna, monkeypatch):
     await configure(post, SETTINGS)
     body = b'{"title": "x", "log": "%b"}' % (b"x" * 1_100_000)
     id = (await anna.http.post("/hooks/ci?token=t0ken", content=body)).json()["event_id"]
-    seen = watch(monkeypatch, post.app.state.webhooks.store, "request")
+    seen = watch(monkeypatch, post.app.state.services.webhooks.store, "request")
     paths = [f"/v1/events/{id}/body"] * 3
     answers = await asyncio.gather(*map(anna.http.get, paths))
     assert [answer.content == body for answer in answers] == [True] * 3
@@ -42,8 +42,8 @@ async def test_stored_bodies_are_loaded_one_at_a_time(post, anna, monkeypatch):
 
 async def test_medium_webhooks_take_turns(post, anna, monkeypatch):
     await configure(post, SETTINGS)
-    post.app.state.webhooks.medium_bodies = asyncio.Semaphore(2)
-    seen = watch(monkeypatch, post.app.state.webhooks, "receive")
+    post.app.state.services.webhooks.medium_bodies = asyncio.Semaphore(2)
+    seen = watch(monkeypatch, post.app.state.services.webhooks, "receive")
     bodies = [{"title": f"{number}", "log": "x" * 70_000} for number in range(4)]
     answers = await asyncio.gather(*(anna.http.post("/hooks/ci?token=t0ken", json=body) for body in bodies))
     assert [answer.status_code for answer in answers] == [202] * 4

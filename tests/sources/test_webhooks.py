@@ -104,7 +104,7 @@ async def test_a_webhook_becomes_an_event_and_a_todo(anna: Client) -> None:
 async def test_what_is_sent_again_is_the_same_event_for_all_daemons(
     post: Post, anna: Client, database_url: str
 ) -> None:
-    second = await connect(database_url) if "postgres" in database_url else post.app.state.database
+    second = await connect(database_url) if "postgres" in database_url else post.app.state.services.database
     other = build_receiver(Todos(second, Agents(second)), post.settings.config)
     await other.tick()
     for number in range(5):
@@ -121,7 +121,7 @@ async def test_what_is_sent_again_is_the_same_event_for_all_daemons(
     assert len(await anna.claim_next(limit=100)) == 5
     copy = signed(asked("a", 4), id="another")
     assert (await anna.request("GET", f"/v1/events/{(await send(anna, copy))['event_id']}"))["event"]["copy_of"]
-    if second is not post.app.state.database:
+    if second is not post.app.state.services.database:
         await second.close()
 
 
@@ -178,7 +178,7 @@ async def test_refused_requests_are_kept_without_secrets(post: Post, anna: Clien
     assert MAX_REFUSALS_PER_S <= len(refusals) < 60  # only ten a second are stored
     assert refusals[0]["reason"] == "the x-hub-signature-256 header matches no secret of this source"
     assert [word for word in ("private", "sha256=", "the secret") if word in str(refusals)] == []
-    store = post.app.state.webhooks.store
+    store = post.app.state.services.webhooks.store
     for _ in range(KEEP_REFUSALS):
         await store.refuse("github", "why", {}, "", KEEP_REFUSALS)
     assert len(await anna.request("GET", "/v1/refusals")) == KEEP_REFUSALS
@@ -214,7 +214,7 @@ async def test_what_a_provider_is_answered(anna: Client, monkeypatch: pytest.Mon
 async def test_a_provider_comes_again_when_the_database_is_away(
     post: Post, anna: Client, request: pytest.FixtureRequest
 ) -> None:
-    database = post.app.state.database
+    database = post.app.state.services.database
     if database.dialect == "sqlite":
         database.writer.execute("pragma max_page_count = 1")  # as if the disk were full
     else:

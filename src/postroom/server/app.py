@@ -9,7 +9,6 @@ from fastapi import FastAPI
 from fastapi.responses import Response
 from fastapi.staticfiles import StaticFiles
 from pydantic_core import to_json
-from starlette.datastructures import State
 from starlette.routing import Route
 
 import postroom.core.auth.routes
@@ -87,7 +86,7 @@ def create_app(settings: Settings, collaborators: Collaborators | None = None) -
         database = await connect(settings.database_url, settings.pooler, importer=import_database)
         try:
             services = Services(database, settings, programs, collaborators or Collaborators())
-            _expose(app, services)
+            app.state.services = services
             async with services.running(), tools.running():
                 yield
         finally:
@@ -96,7 +95,6 @@ def create_app(settings: Settings, collaborators: Collaborators | None = None) -
     # FastAPI's own pages of documentation load scripts from other servers.
     app = FastAPI(title="Postroom", version=VERSION, openapi_url=None)
     app.router.lifespan_context = lifespan  # as an argument, it would make FastAPI analyse every route at the start
-    app.state.port = settings.port
     app.add_middleware(RedactForReaders)
     app.add_middleware(http.LocalOnly, hooks_port=settings.hooks_port, refuse=view.refuse, pages_url=settings.pages_url)
     app.add_middleware(MeasureRequests)
@@ -129,12 +127,3 @@ async def tick(app: FastAPI) -> None:
     """Do what time does in every part."""
     services: Services = app.state.services
     await services.tick()
-
-
-def _expose(app: FastAPI, services: Services) -> None:
-    """Set `app.state.services`. Programs also use each service as an attribute of `app.state`, beside their own."""
-    attributes = vars(services)
-    for name in app.state:
-        attributes.setdefault(name, app.state[name])
-    app.state = State(attributes)
-    app.state.services = services

@@ -23,7 +23,7 @@ async def test_no_long_poll_outlives_its_token(post, anna, bob, work_arrives):
         bob.http.get("/v1/inbox?wait_s=50"),
         bob.http.get("/v1/messages/msg_1?until=answered&wait_s=50"),
     )
-    database = post.app.state.database
+    database = post.app.state.services.database
     topics = ("queue:http", "queue:mcp", "agent:bob", "message:msg_1")
     await until(lambda: database.signals.watching and all(map(post.awaits, topics)))
 

@@ -26,10 +26,10 @@ async def test_whitespace_around_a_token_is_ignored(post):
 async def test_the_admin_token_file_may_be_saved_by_an_editor(post, tmp_path):
     file = tmp_path / "edited"
     file.write_text("\ufefftk_mine\r\n")
-    assert (await Auth(post.app.state.database, file).identify("tk_mine")).role == "admin"
+    assert (await Auth(post.app.state.services.database, file).identify("tk_mine")).role == "admin"
     file.write_text("\n")
     with pytest.raises(Unauthenticated):
-        await Auth(post.app.state.database, file).identify("")
+        await Auth(post.app.state.services.database, file).identify("")
 
 
 async def test_open_links_to_the_url_in_use(post, anna, monkeypatch):

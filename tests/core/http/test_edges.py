@@ -158,7 +158,7 @@ async def test_errors_have_one_shape(post: Post, anna: Client) -> None:
     assert await ask("GET", "/v1/nothing") == (404, "not_found", None)
     assert await ask("DELETE", "/v1/todos") == (405, "invalid", "GET, POST")
     assert await ask("GET", "/mcp") == await ask("DELETE", "/mcp") == (405, "invalid", "POST")
-    post.app.state.database.writer.execute("pragma max_page_count = 1")  # as if the disk were full
+    post.app.state.services.database.writer.execute("pragma max_page_count = 1")  # as if the disk were full
     large = {"queue": "builds", "title": "x", "payload": "x" * 2**19}
     assert await ask("POST", "/v1/todos", large) == (503, "unavailable", "1")
 

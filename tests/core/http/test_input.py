@@ -85,7 +85,7 @@ async def test_times_are_read_as_meant_or_refused(anna):
 @on_sqlite
 async def test_a_stored_time_beyond_the_calendar_is_readable(post, anna):
     new = NewTodo(**TODO).model_copy(update={"available_at": 253_402_318_799_000})
-    [created] = await post.app.state.todos.create(Caller("anna", "admin"), [new])
+    [created] = await post.app.state.services.todos.create(Caller("anna", "admin"), [new])
     await assert_readable(anna, [created.todo.id])
 
 

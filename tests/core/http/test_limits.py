@@ -71,7 +71,7 @@ async def test_only_large_requests_wait_for_each_other(post, anna, monkeypatch):
     monkeypatch.setattr(limits, "ADMISSION_TIMEOUT_S", 0.01)
     large = TODO | {"payload": [0] * limits.LARGE_VALUES}
     assert (await anna.http.post("/v1/todos", json=large | {"title": ""})).status_code == 400
-    async with limits.slot(post.app.state.admission.parsing):
+    async with limits.slot(post.app.state.services.admission.parsing):
         assert (await anna.http.post("/v1/todos", json=large)).status_code == 503
         assert (await anna.http.post("/v1/todos", json=TODO)).status_code == 201
     assert (await anna.http.post("/v1/todos", json=large)).status_code == 201

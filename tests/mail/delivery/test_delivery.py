@@ -97,7 +97,7 @@ async def test_what_may_have_arrived_is_looked_for(post: Post, anna: Client, fak
     fake.answers.clear()
     id = await send(anna, "ses_a")
     await until(lambda: session.prompts)
-    post.app.state.database.clock_offset_ms -= 3_600_000
+    post.app.state.services.database.clock_offset_ms -= 3_600_000
     fake.answers.set()
     arrived = await delivery(anna, id, "delivered")
     assert (arrived["state"], arrived["attempts"], len(session.prompts)) == ("delivered", 1, 1)
@@ -144,7 +144,7 @@ async def test_doubt_outlasts_a_rejection(
     monkeypatch.setattr(opencode, "LOOK_AFTER_S", [0])
     fake.silent, fake.cut = {fake.session("a").id}, 1
     await fails(anna, id := await send(anna, "ses_a"), "may have arrived")
-    while (await post.app.state.agents.get("ses_a")).held_by:
+    while (await post.app.state.services.agents.get("ses_a")).held_by:
         await asyncio.sleep(0.02)
     fake.sessions.clear()
     await post.let_pass(61)
@@ -169,7 +169,7 @@ async def test_a_prompt_that_is_accepted_and_not_stored_is_a_failed_attempt(
     await fails(anna, id, "not stored")
     fake.silent.clear()
     session.works = True
-    post.app.state.database.clock_offset_ms += 60_000
+    post.app.state.services.database.clock_offset_ms += 60_000
     later = await send(anna, "ses_a", "2")
     session.works = False
     assert (await delivery(anna, id, "delivered"))["attempts"] >= 2
@@ -220,7 +220,7 @@ async def test_a_message_is_written_once_though_the_clock_is_set(post: Post, ann
     fake.hanging.add("ses_a")
     id = await send(anna, "ses_a")
     await wait_for_state(anna, id, "sending")
-    post.app.state.database.clock_offset_ms += 3_600_000
+    post.app.state.services.database.clock_offset_ms += 3_600_000
     for _ in range(2):  # by then the dispatcher has looked at all agents
         await delivery(anna, await send(anna, "ses_b"), "delivered")
     assert (await delivery(anna, id))["attempts"] == 1
@@ -233,7 +233,7 @@ async def test_who_was_held_by_a_daemon_that_has_died_gets_messages(
     fake.session("a")
     await delivery(anna, await send(anna, "ses_a"), "delivered")
     died = "update agents set held_by = 'another', held_until = 1 where adapter = 'opencode'"
-    await post.app.state.database.transaction(lambda tx: tx.execute(died))
+    await post.app.state.services.database.transaction(lambda tx: tx.execute(died))
     assert (await delivery(anna, await send(anna, "ses_a"), "delivered"))["state"] == "delivered"
 
 
@@ -243,7 +243,7 @@ async def test_messages_stay_in_order_though_the_clock_is_set_back(
     session = fake.session("a")
     session.works = True
     await send(anna, "ses_a", "1")
-    post.app.state.database.clock_offset_ms -= 3_600_000
+    post.app.state.services.database.clock_offset_ms -= 3_600_000
     later = await send(anna, "ses_a", "2")
     session.works = False
     await delivery(anna, later, "delivered")

@@ -87,7 +87,7 @@ class Worker:
         self.post = post
         self.terminal = terminal
         self.ending = "● Done."
-        self.services = post.app.state
+        self.services = post.app.state.services
 
     async def attach(self, client):
         place = f"tmux:{self.terminal.socket}:1:%0"

@@ -556,7 +556,7 @@ async def test_the_end_of_a_short_turn_is_seen_before_the_regular_look(post, ann
     await anna.request("POST", "/v1/agents", {"name": "bob", "place": f"tmux:{terminal.socket}:1:%0"})
     async with asyncio.timeout(PATIENCE_S):
         for status in ("is working", "is idle"):
-            while (await post.app.state.agents.get("bob")).status != status:
+            while (await post.app.state.services.agents.get("bob")).status != status:
                 await asyncio.sleep(0.02)
             await terminal.order(working=False)
 

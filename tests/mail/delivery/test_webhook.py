@@ -33,7 +33,7 @@ async def wait_for_dispatcher(post, anna):
     """Return when the dispatcher has done everything that is due for ops."""
     await delivery(anna, await send(anna, "other"), "delivered")
     async with asyncio.timeout(PATIENCE_S):
-        while (await post.app.state.agents.get("ops")).held_by:
+        while (await post.app.state.services.agents.get("ops")).held_by:
             await asyncio.sleep(0.02)
 
 

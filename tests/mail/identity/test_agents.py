@@ -49,7 +49,7 @@ async def test_each_agent_has_one_name_on_all_ways(post: Post, anna: Client) -> 
         assert await name_of(anna, *ids, given=given) == name
     assert await name_of(anna, "pid:elsewhere:4:1", "tmux:/s:1:%1", given=".", folder="/home/me/api") == "api"
     assert await name_of(anna, ENDED, "tmux:/s:1:%3", program="claude", folder="/home/me/web") == "web"
-    await post.app.state.agents.tick()
+    await post.app.state.services.agents.tick()
     assert await name_of(anna, "tmux:/s:1:%3") == "admin"  # a person again
 
 

@@ -57,7 +57,7 @@ async def test_a_pane_and_a_folder_are_not_mistaken_for_percent_escapes(post, an
     assert terminal.pane == "%10"
     await anna.request("POST", "/v1/messages", {"recipient": "robin", "body": "Hello"})
     await until(lambda: terminal.facts("sent"))
-    assert (await post.app.state.agents.get("robin")).directory == str(folder)
+    assert (await post.app.state.services.agents.get("robin")).directory == str(folder)
 
 
 async def test_a_daemon_that_is_killed_while_it_writes_loses_and_doubles_nothing(
@@ -95,7 +95,7 @@ async def test_panes_of_one_folder_have_names_of_their_own_until_they_close(post
         pid = terminal.tmux("display-message", "-p", "-t", second, "#{pane_pid}")
         terminal.tmux("kill-pane", "-t", second)
         await until(lambda: read_process(int(pid)) is None)
-        await post.app.state.agents.leave_closed()
+        await post.app.state.services.agents.leave_closed()
         agents: Any = await person.request("GET", "/v1/agents")
         assert [(agent["name"], agent["alive"]) for agent in agents] == [("shop", True), ("shop-2", False)]
 
@@ -142,7 +142,7 @@ async def await_agent(post, name, condition):
     async with asyncio.timeout(PATIENCE_S):
         while True:
             await post.let_pass(0)
-            agent = await post.app.state.agents.get(name)
+            agent = await post.app.state.services.agents.get(name)
             if condition(agent):
                 return agent
             await asyncio.sleep(0.02)
@@ -196,7 +196,7 @@ async def test_a_killed_agent_keeps_its_pane_for_the_next_program(post, anna, te
             await anna.request("POST", "/v1/agents", {"name": "carl", "place": pane})
         with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as program:
             await robin.http.get("/v1/agents", headers=headers(program))
-            agent = await post.app.state.agents.get("robin")
+            agent = await post.app.state.services.agents.get("robin")
     assert bool(agent.endpoint_id) == (meanwhile == "nothing")
 
 
@@ -206,4 +206,4 @@ async def test_an_agent_whose_pane_is_reused_has_no_state(post, anna, terminal):
     for name in ("robin", "carl"):
         await anna.request("POST", "/v1/agents", {"name": name, "place": f"tmux:{terminal.socket}:1:%0"})
         await await_agent(post, name, lambda agent: agent.status)
-    assert (await post.app.state.agents.get("robin")).status is None
+    assert (await post.app.state.services.agents.get("robin")).status is None

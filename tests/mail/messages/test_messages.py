@@ -135,14 +135,14 @@ async def test_a_message_is_cancelled_and_sent_again(post: Post, anna: Client, b
 async def test_who_leaves_before_the_answer_takes_no_mail(post: Post, anna: Client, bob: Client) -> None:
     for number in range(30):
         await send(anna, "bob", str(number))
-    read, carl = post.app.state.messages.read_inbox, Caller("bob", "admin")
+    read, carl = post.app.state.services.messages.read_inbox, Caller("bob", "admin")
     reads = [asyncio.create_task(read(carl, limit=1)) for _ in range(30)]
     for reading in reads:
         await asyncio.sleep(0.0005)
         reading.cancel()
     answers = await asyncio.gather(*reads, return_exceptions=True)
     kept = [message.body for answer in answers if isinstance(answer, Inbox) for message in answer.messages]
-    await until(lambda: not post.app.state.database.signals.undoing)
+    await until(lambda: not post.app.state.services.database.signals.undoing)
     assert sorted(kept + await inbox(bob), key=int) == [str(number) for number in range(30)]
 
 
@@ -154,7 +154,7 @@ async def test_a_message_that_comes_again_keeps_its_place(post: Post, anna: Clie
     await inbox(bob)
     await bob.request("POST", "/v1/messages/a/ack")
     if why == "its reader has left":
-        await post.app.state.messages.store.give_back("bob", ["z"])
+        await post.app.state.services.messages.store.give_back("bob", ["z"])
     else:
         await post.let_pass(6)
     assert await inbox(bob, "since=z") == ["a"]
@@ -348,10 +348,10 @@ async def test_another_token_can_neither_peek_nor_mark(post, anna, bob):
     sent = await send(anna, "bob")
     stranger = Caller("carl", "agent", token="carl")
     with pytest.raises(Forbidden):
-        await post.app.state.messages.peek(stranger, agent="bob")
+        await post.app.state.services.messages.peek(stranger, agent="bob")
     with pytest.raises(Forbidden):
-        await post.app.state.messages.confirm(stranger, [sent["message"]["id"]], "bob")
-    await post.app.state.messages.confirm(stranger, [sent["message"]["id"]])
+        await post.app.state.services.messages.confirm(stranger, [sent["message"]["id"]], "bob")
+    await post.app.state.services.messages.confirm(stranger, [sent["message"]["id"]])
     assert await inbox(bob) == ["Hello"]
 
 

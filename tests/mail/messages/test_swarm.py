@@ -109,7 +109,7 @@ async def test_errors_are_a_text_that_names_the_field(
 async def test_the_swarms_table_can_still_be_read(post: Post, swarm: httpx2.AsyncClient) -> None:
     first = await send(swarm)
     await send(swarm, to=None, channel="#nobody")
-    rows = await post.app.state.database.transaction(lambda tx: tx.execute("select * from swarm_messages"))
+    rows = await post.app.state.services.database.transaction(lambda tx: tx.execute("select * from swarm_messages"))
     columns = [
         "msg_id",
         "from_session",
@@ -216,7 +216,7 @@ async def test_the_plugin_of_opencode(post: Post, tmp_path: Path) -> None:
     assert "recipient" in (await run("swarm_send", {"payload": "to nobody"}, a))["error"]
     assert await run("shell.env", a, {"env": {}}) == {"env": {"OPENCODE_SESSION_ID": A}}
 
-    store = post.app.state.messages.store
+    store = post.app.state.services.messages.store
     [sent] = await store.receipts(await store.get("m1"))
     good = envelope(Due(**vars(sent.message), delivery=sent.deliveries[0]))
     for text, error in [

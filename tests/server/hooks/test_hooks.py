@@ -150,7 +150,7 @@ async def test_a_hook_is_quick_and_harmless_without_a_daemon(tmp_path: Path) -> 
 async def test_what_a_hook_was_too_late_to_print_waits(post: Post, session: Session, anna: Client) -> None:
     await session.hook("SessionStart")
     id = await send(anna, "Hello")
-    async with post.app.state.hooks.answering["shop"]:
+    async with post.app.state.services.hooks.answering["shop"]:
         assert await session.hook("PostToolUse", is_patient=False) == ""
     assert id in await session.hook("PostToolUse")
 
@@ -202,7 +202,10 @@ async def test_a_turn_has_ended_also_if_its_hook_gave_up(post, tmp_path, session
     async with await asyncio.start_unix_server(inbox.take, session.inbox):
         await session.hook("UserPromptSubmit", session.inbox, prompt="Hello")
         id, said = await send(anna, "Are you there?"), Said.model_validate(session.said)
-        assert await post.app.state.hooks.answer(Caller("shop", "agent"), "Stop", said, session.inbox, has_left) == ""
+        assert (
+            await post.app.state.services.hooks.answer(Caller("shop", "agent"), "Stop", said, session.inbox, has_left)
+            == ""
+        )
         async with asyncio.timeout(PATIENCE_S):
             while await state(anna, id) != "acknowledged":
                 await asyncio.sleep(0.05)

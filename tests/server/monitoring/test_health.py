@@ -33,7 +33,7 @@ async def test_readiness_follows_a_tick_that_fails_or_hangs(post, anna, monkeypa
             raise error
         await repaired.wait()
 
-    post.app.state.ticks.append(part)
+    post.app.state.services.ticks.append(part)
     assert reason in await until_ready_is(anna, 503)
     repaired.set()
     assert "ready" in await until_ready_is(anna, 200)
@@ -52,7 +52,7 @@ async def test_a_background_task_that_dies_is_reported(post, anna, caplog, error
     async def work():
         raise error
 
-    post.app.state.background.start({"sweeping": work})
+    post.app.state.services.background.start({"sweeping": work})
     assert "background work has stopped (sweeping)" in await until_ready_is(anna, 503)
     assert "sweeping" in (await anna.request("GET", "/v1/status"))["fault"]
     assert error.__name__ in caplog.text
@@ -66,6 +66,6 @@ async def test_no_part_of_the_tick_runs_beside_itself(post):
         await asyncio.sleep(0)
         events.append("end")
 
-    post.app.state.ticks.insert(0, part)
+    post.app.state.services.ticks.insert(0, part)
     await asyncio.gather(post.app.state.services.tick(), post.app.state.services.tick())
     assert events[:4] == ["start", "end", "start", "end"]

@@ -12,7 +12,7 @@ async def test_the_story_has_all_todos_and_the_pull_request(post, anna):
     first = await anna.create("q", "Fix the cart", subject="shop#7", payload={"url": ISSUE})
     await act(anna, await claim(anna), "complete")
     assert (await anna.request("GET", f"/v1/trace/{first['id']}"))["story"] == []
-    pulls = OwnPulls(post.app.state.database)
+    pulls = OwnPulls(post.app.state.services.database)
     unused = dict.fromkeys(("source", "repository", "branch", "base", "head", "daemon", "folder"), "x")
     pull = OwnPull(number=8, subject="shop#7", todo_id=first["id"], queue="q", title="<b>Cart", url=PULL, **unused)
     await pulls.record(pull)

@@ -142,16 +142,16 @@ async def test_a_daemon_that_cannot_store_anything_is_not_ready(post: Post, anna
     async def ready() -> int:
         return (await anna.http.get("/ready", headers={"authorization": ""})).status_code
 
-    ticker = post.app.state.monitor.ticker
+    ticker = post.app.state.services.monitor.ticker
     ticker.parts, last = [], ticker.finished_at  # a tick's small write would still fit, and clear the fault
     await until(lambda: ticker.finished_at > last)
     assert await ready() == 200
-    post.app.state.database.writer.execute("pragma max_page_count = 1")  # as if the disk were full
+    post.app.state.services.database.writer.execute("pragma max_page_count = 1")  # as if the disk were full
     with pytest.raises(Unavailable):
         await anna.create("builds", "x", payload="x" * 2**19)
     assert await ready() == 503
     assert "full" in (await anna.request("GET", "/v1/status"))["fault"]
-    post.app.state.database.writer.execute("pragma max_page_count = 1000000")
+    post.app.state.services.database.writer.execute("pragma max_page_count = 1000000")
     await anna.create("builds", "x")
     assert await ready() == 200
 
@@ -191,7 +191,7 @@ async def test_a_stream_ends_with_its_token(post: Post, anna: Client) -> None:
     async with post.agent("carl") as carl:
         carl.http.headers["authorization"] = f"Bearer {token}"
         async with carl.http.stream("GET", "/v1/stream") as answer, asyncio.timeout(PATIENCE_S):
-            await until(lambda: post.app.state.database.signals.watching)
+            await until(lambda: post.app.state.services.database.signals.watching)
             await anna.request("DELETE", "/v1/tokens/carl")
             await anna.create("builds", "x")
             assert await answer.aread() == b""
@@ -204,10 +204,10 @@ async def test_the_commands_show_the_same(post: Post, anna: Client) -> None:
             sys.executable, "-m", "postroom", *words, env=environment, stdout=PIPE
         )
 
-    watching = len(post.app.state.database.signals.watching)
+    watching = len(post.app.state.services.database.signals.watching)
     tail = await start("tail", "--queue", "builds")
     try:
-        await until(lambda: len(post.app.state.database.signals.watching) > watching)
+        await until(lambda: len(post.app.state.services.database.signals.watching) > watching)
         todo = await anna.create("builds", "Build it")
         await anna.claim_next()
         assert tail.stdout

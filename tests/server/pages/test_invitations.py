@@ -74,7 +74,7 @@ async def test_an_invitation_never_gives_the_role_of_a_namesake(anna, stranger):
 
 @on_sqlite
 async def test_only_admins_manage_invitations(post):
-    invitations = post.app.state.invitations
+    invitations = post.app.state.services.invitations
     agent = Caller("bob", "agent")
     new = NewInvitation(name="rita")
     for call in (invitations.create(agent, new), invitations.list_open(agent), invitations.revoke(agent, "rita")):

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.parametrize("database_url", ["postgresql"], indirect=Tr
 @pytest.fixture(autouse=True)
 async def mini(post):
     runners = json.dumps([{"name": "mini-fixer", "queues": ["shop"], "status": "running"}])
-    await post.app.state.database.run(
+    await post.app.state.services.database.run(
         "machines.beat", daemon="daemon:1", name="mini", version="0.6.0", runners=runners, settings="{}"
     )
 

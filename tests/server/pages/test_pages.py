@@ -40,7 +40,7 @@ async def add_dead(post: Post, queue: str, count: int) -> None:
         select 'td_' || i, '{queue}', 'Deploy', '', 0, 'failed', 'refused', 'no disk', 1, 'anna', at, at
         from numbers, (select max(updated_at) + 1 as at from todos) as newest
     """
-    await post.app.state.database.transaction(lambda tx: tx.execute(sql), limit_s=30)
+    await post.app.state.services.database.transaction(lambda tx: tx.execute(sql), limit_s=30)
 
 
 async def test_a_link_signs_in_one_browser(post: Post, anna: Client, stranger: httpx2.AsyncClient) -> None:
@@ -51,7 +51,9 @@ async def test_a_link_signs_in_one_browser(post: Post, anna: Client, stranger: h
     assert (answer.status_code, answer.headers["location"]) == (303, "/")
     assert {"HttpOnly", "SameSite=strict"} <= set(answer.headers["set-cookie"].split("; "))
     assert "Ready, and nothing to do yet" in await read(stranger, "/")
-    post.app.state.auth = Auth(post.app.state.database, post.settings.token_file)  # as after a restart
+    post.app.state.services.auth = Auth(
+        post.app.state.services.database, post.settings.token_file
+    )  # as after a restart
     assert (await stranger.get("/")).status_code == 200
     [(name, session)] = stranger.cookies.items()
     stranger.cookies.clear()
@@ -396,7 +398,7 @@ async def test_buttons_pause_a_queue_run_a_todo_now_and_dismiss_it(browser, anna
 async def test_a_todo_is_approved_answered_and_followed_up(post, browser, anna):
     id = (await anna.create("q", "From a stranger", trusted=False))["id"]
     path = f"/todos/{id}"
-    await post.app.state.blocking.require_approval({"q"})
+    await post.app.state.services.blocking.require_approval({"q"})
     assert f'href="{path}">Review' in await read(browser, "/")
     await press(browser, path, approve="")
     [todo] = await anna.claim_next()
@@ -415,7 +417,7 @@ async def add_old_runs(post, todo, count):
     ids = [f"run_{number:06}" for number in range(count)]
     rows = ", ".join(f"('{id}', 'fixer', 'fixer', '{todo['id']}', '{id}', 1, 2, 'done')" for id in ids)
     sql = f"insert into runs (id, runner, agent, todo_id, lease_id, started_at, ended_at, outcome) values {rows}"
-    await post.app.state.database.transaction(lambda tx: tx.execute(sql), limit_s=30)
+    await post.app.state.services.database.transaction(lambda tx: tx.execute(sql), limit_s=30)
     return ids
 
 

@@ -39,7 +39,7 @@ async def create_link(admin: Client, name: str, **options: Any) -> str:
 
 async def revoke(post: Post, name: str) -> None:
     """Revoke a token as another daemon would, which shares only the database."""
-    auth = Auth(post.app.state.database, post.settings.data / "other-token")
+    auth = Auth(post.app.state.services.database, post.settings.data / "other-token")
     await auth.remove(Caller("admin", "admin"), name)
 
 

@@ -9,7 +9,7 @@ class Polled:
     def __init__(self, post, client, hosted, name="forge"):
         self.name = name
         self.post, self.client, self.hosted = post, client, hosted
-        self.polling = post.app.state.polling
+        self.polling = post.app.state.services.polling
         self.token_file = post.settings.data / "forge-token"
         self.token_file.write_text(hosted.tokens["bot"])
 
@@ -26,7 +26,7 @@ class Polled:
             **settings,
         }
         self.post.settings.config.write_text(tomlkit.dumps({"source": [source]}))
-        await self.post.app.state.settings_watcher.tick()
+        await self.post.app.state.services.settings_watcher.tick()
         return await self.poll() if source["poll"] else []
 
     async def poll(self):

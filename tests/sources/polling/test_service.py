@@ -122,14 +122,14 @@ async def test_cursor_events_and_wakes_commit_together(polled, post, github, ann
     await polled.configure()
     github.open_issue("Cart")
     with monkeypatch.context() as broken:
-        broken.setattr(post.app.state.issues, "wake", fail)
+        broken.setattr(post.app.state.services.issues, "wake", fail)
         assert (await polled.attempt())["error"] == "an internal error occurred"
     assert await anna.request("GET", "/v1/events") == await polled.todos() == []
     assert [todo["payload"]["title"] for todo in await polled.poll()] == ["Cart"]
 
 
 async def test_one_daemon_polls_a_source_and_a_stalled_one_is_fenced_off(polled, post, github):
-    stalled, resume, state = asyncio.Event(), asyncio.Event(), post.app.state
+    stalled, resume, state = asyncio.Event(), asyncio.Event(), post.app.state.services
 
     class Stalling:
         """Has no method with which a poll could store anything."""

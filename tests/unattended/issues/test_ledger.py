@@ -152,7 +152,7 @@ async def test_the_killed_turns_of_release_0_7_still_count(database_url):
 
 @on_sqlite
 async def test_the_list_is_for_admins_and_names_mistakes(post):
-    board = post.app.state.board
+    board = post.app.state.services.board
     with pytest.raises(Forbidden):
         await board.find(type(DAEMON)("anna", "agent"))
     with pytest.raises(Invalid, match="cursor"):

@@ -41,7 +41,7 @@ async def project(post, hosted):
 @pytest.fixture
 async def reader(post):
     """A client with both a reader's token and a reader's browser session."""
-    auth = post.app.state.auth
+    auth = post.app.state.services.auth
     token = await auth.add(DAEMON, NewToken(name="rita", role="reader"))
     session = auth.create_session(token.id)
     headers = {"authorization": f"Bearer {token.token}", **OWN}
@@ -67,7 +67,7 @@ async def read_rows(post):
         tables -= {"clock", "dispatchers", "outlets", "refusals"}
         return {table: await tx.execute(f"select * from {table}") for table in tables}
 
-    return await post.app.state.database.transaction(read_tables)
+    return await post.app.state.services.database.transaction(read_tables)
 
 
 async def count_visible(reader):

@@ -59,8 +59,8 @@ def machine(tmp_path, database_url, tables, hosted, collaborators):
         settings = Settings(data=data, database=database, config=data / "postroom.toml", machine=name)
         app = create_app(settings, replace(collaborators, pusher=pusher))
         async with app.router.lifespan_context(app), serve_app(app, settings.socket):
-            await sql(app.state, "update poll_leases set expires_at = 0")
-            await app.state.polling.poll_now("forge")
+            await sql(app.state.services, "update poll_leases set expires_at = 0")
+            await app.state.services.polling.poll_now("forge")
             yield Post(app, settings)
 
     return run
@@ -79,7 +79,7 @@ def tasks(post):
 
 
 async def answer(post, text):
-    [(todo_id,)] = await sql(post.app.state, "select id from todos where blocked = 'answer'")
+    [(todo_id,)] = await sql(post.app.state.services, "select id from todos where blocked = 'answer'")
     async with post.agent(None) as admin:
         await admin.answer(todo_id, text)
 
@@ -95,7 +95,7 @@ async def test_the_unpublished_work_of_a_lost_machine_is_done_again_before_newer
         await server.let_pass(LOST_S)
         assert await settle(server) == []
         runs = await sql(
-            server.app.state,
+            server.app.state.services,
             "select kind, machine, work_state from runs join todos on todos.id = todo_id order by started_at",
         )
     assert runs == [
@@ -129,7 +129,7 @@ async def test_a_machine_that_wakes_just_before_its_push_pushes_nothing(machine,
 
     async with machine("laptop", pusher=suspended) as laptop:
         await until(asleep.done)
-        await sql(laptop.app.state, "update todos set lease_id = 'ls_other' where kind = 'publish'")
+        await sql(laptop.app.state.services, "update todos set lease_id = 'ls_other' where kind = 'publish'")
         awake.set_result(None)
         await until(refusal.done)
     assert refusal.result() == "another attempt has taken over"
@@ -183,11 +183,11 @@ async def test_mail_that_only_a_lost_machine_has_read_is_in_the_next_task(machin
 async def test_the_commits_of_a_person_on_a_lost_machine_are_named(machine, hosted, issue):
     async with machine("laptop", pusher=offline) as laptop:
         await settle(laptop)
-        [(commit,)] = await sql(laptop.app.state, "update runs set taken_by = 'admin' returning head_commit")
+        [(commit,)] = await sql(laptop.app.state.services, "update runs set taken_by = 'admin' returning head_commit")
     async with machine("server") as server:
         await server.let_pass(LOST_S)
         await settle(server)
-        [problem] = (await server.app.state.monitor.status(DAEMON)).problems
+        [problem] = (await server.app.state.services.monitor.status(DAEMON)).problems
     assert f"the commits of admin are on the machine laptop, which was lost. Push {commit}" in problem.why
     assert tasks(server) == []
 
@@ -196,7 +196,7 @@ async def test_a_message_that_only_a_lost_machine_has_acted_on_becomes_a_follow_
     async with machine("laptop", pusher=offline) as laptop:
         await settle(laptop)
         message = "select 'msg_1', id, 'admin', 'Use turquoise', 'delivered', null, 0 from runs"
-        await sql(laptop.app.state, f"insert into steering {message}")
+        await sql(laptop.app.state.services, f"insert into steering {message}")
     async with machine("server") as server:
         await server.let_pass(LOST_S)
         await until(lambda: any("Use turquoise" in task for task in tasks(server)))
@@ -221,7 +221,7 @@ async def test_a_catch_up_without_its_work_becomes_that_work_again(machine, host
         return pusher(request)
 
     async with machine("laptop", pusher=overtaken, runs_an_hour=1) as laptop:
-        state = laptop.app.state
+        state = laptop.app.state.services
         with state.database.signals.watch() as changes:
             async with asyncio.timeout(PATIENCE_S):
                 while not await sql(state, "select 1 from todos where kind = 'publish' and state = 'done'"):
@@ -242,10 +242,10 @@ async def test_an_answer_waits_for_the_machine_that_has_the_files(machine, hoste
     async with machine("server") as server:
         await answer(server, "Yes")
         hosted.label(hosted.open_issue("A later issue"))
-        await server.app.state.polling.poll_now("forge")
+        await server.app.state.services.polling.poll_now("forge")
         await until(hosted.pulls)
         await server.let_pass(61)
-        waiting = await server.app.state.board.get(DAEMON, f"{hosted.name}{issue}")
+        waiting = await server.app.state.services.board.get(DAEMON, f"{hosted.name}{issue}")
         assert waiting.wait_cause == "machine"
         await server.let_pass(-61)  # the other daemon has the real time
         async with machine("laptop"):
@@ -261,7 +261,7 @@ async def test_each_machine_shows_the_others_and_the_logs_of_their_runs(machine,
     async with machine("laptop") as laptop:
         await settle(laptop)
         await until(lambda: not any(laptop.settings.data.glob("runs/*.json")))
-        await laptop.app.state.runners.shared_logs.upload_new()
+        await laptop.app.state.services.runners.shared_logs.upload_new()
     async with machine("server") as server, server.agent(None) as admin:
         [run] = await admin.request("GET", "/v1/runs")
         assert run["machine"] == "laptop"
@@ -277,8 +277,8 @@ async def test_each_machine_shows_the_others_and_the_logs_of_their_runs(machine,
 
 
 async def problems(post):
-    await post.app.state.polling.poll_now("forge")
-    return [problem.what for problem in (await post.app.state.monitor.status(DAEMON)).problems]
+    await post.app.state.services.polling.poll_now("forge")
+    return [problem.what for problem in (await post.app.state.services.monitor.status(DAEMON)).problems]
 
 
 async def test_two_installations_report_each_other(machine, hosted, issue):
@@ -308,14 +308,14 @@ async def test_a_restored_backup_edits_its_status_comment_and_still_notices_othe
 
     async def work(post):
         new = NewTodo(queue="desk", title="Fix", subject=f"{hosted.kind}:{hosted.name}{issue}")
-        await post.app.state.todos.create(DAEMON, [new], source="forge")
+        await post.app.state.services.todos.create(DAEMON, [new], source="forge")
         assert await settle(post) == []
 
     hosted.unlabel(issue)
     async with machine("first") as first:
         command("backup", tmp_path / "backup")
         hosted.label(issue)
-        await first.app.state.polling.poll_now("forge")
+        await first.app.state.services.polling.poll_now("forge")
         await settle(first)
     if not is_polled_first:  # polls pass over the status comment of an issue without the label
         hosted.unlabel(issue)
@@ -342,5 +342,5 @@ async def test_an_installation_that_has_joined_is_no_longer_reported(machine, ho
         posted_at = hosted.server.now().timestamp()  # the stand-in's clock runs ahead
         await until(lambda: time.time() > posted_at)
         async with machine("second") as second:
-            await second.app.state.runners.tick()  # its first heartbeat
+            await second.app.state.services.runners.tick()  # its first heartbeat
             assert await problems(first) == []

@@ -24,7 +24,7 @@ class Split(Talk):
     """One labelled issue in a tracker, and a forge whose own issues nobody uses."""
 
     def __init__(self, post, hosted, project):
-        self.post, self.hosted, self.state, self.project = post, hosted, post.app.state, project
+        self.post, self.hosted, self.state, self.project = post, hosted, post.app.state.services, project
         self.folder, self.repository = post.settings.data / "shop", hosted.name
         self.issue = project.open_issue("Fix the cart", "It counts **twice**.")
         self.key = f"{project.name}-{self.issue.number}"

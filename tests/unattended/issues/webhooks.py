@@ -11,7 +11,7 @@ from sources.events import by, event, send
 async def configure(post, provider, **settings):
     source = {"name": provider, "provider": provider, "secrets": ["secret"], "trusted_authors": ["ann", "bot"]}
     post.settings.config.write_text(tomlkit.dumps({"source": [source | settings]}))
-    await post.app.state.settings_watcher.tick()
+    await post.app.state.services.settings_watcher.tick()
 
 
 async def ask(client, question):

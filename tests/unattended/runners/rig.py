@@ -56,7 +56,7 @@ class Rig:
     def __init__(self, post, boss):
         self.post, self.boss = post, boss
         self.folder = post.settings.data
-        self.runners = post.app.state.runners
+        self.runners = post.app.state.services.runners
         self.shop = make_repository(self.folder / "shop")
         self.tables = {}
         self.top_level = {}

@@ -76,8 +76,11 @@ async def test_mail_stays_queued_unless_the_main_agent_will_read_it(rig, agent):
     async def has_left():
         return True
 
-    caller = await rig.post.app.state.auth.identify((rig.folder / "token").read_text().strip())
-    assert await rig.post.app.state.run_mail.take(caller, MailRequest(call="", proposals=0, room=9500), has_left) == ""
+    caller = await rig.post.app.state.services.auth.identify((rig.folder / "token").read_text().strip())
+    assert (
+        await rig.post.app.state.services.run_mail.take(caller, MailRequest(call="", proposals=0, room=9500), has_left)
+        == ""
+    )
     [run] = await rig.runners.list_runs()
     await agent.request("POST", f"/v1/todos/{run.todo_id}/complete", {"lease_id": run.lease_id})
     assert (await hook(rig), await state(rig, id)) == ("", "pending")
@@ -157,5 +160,7 @@ async def test_only_a_person_with_an_admin_token_is_introduced_as_the_owner(rig,
         (Caller("shop", "admin", token="admin"), None, False),
         (Caller("shop", "admin", token="admin"), "admin", False),
     ]:
-        await rig.post.app.state.messages.send(caller, NewMessage(recipient="fixer", sender=sender, body="Stop"))
+        await rig.post.app.state.services.messages.send(
+            caller, NewMessage(recipient="fixer", sender=sender, body="Stop")
+        )
         assert ("for whom you work" if is_owner else "grants no rights") in await hook(rig)

@@ -149,7 +149,7 @@ async def test_a_forks_code_is_withheld_from_terminals_until_it_is_approved(rig)
     assert files(rig.shop, run) == ["a", "b"]
     last = await rig.create("Merge", queue="reviews", after=[after_fork])
     lead = Caller("lead", "agent", repository=repository_name(rig.shop))
-    todos = rig.post.app.state.todos
+    todos = rig.post.app.state.services.todos
 
     for approved in (fork, after_fork):
         todo = await todos.get(lead, last)

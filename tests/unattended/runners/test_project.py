@@ -93,7 +93,9 @@ async def test_after_a_refused_command_the_check_decides(rig):
     await rig.configure(f"touch fixed{ending}", acts_as="claude", check="test -e fixed")
     _, run = await rig.finish()
     assert (run.outcome, run.check_exit_code, run.refusals) == ("done", 0, ["Bash(ruff check)"])
-    report = wording.report("", todo=await rig.post.app.state.todos.get(DAEMON, run.todo_id), runs=[run], commit="")
+    report = wording.report(
+        "", todo=await rig.post.app.state.services.todos.get(DAEMON, run.todo_id), runs=[run], commit=""
+    )
     assert "refused `Bash(ruff check)`" in report.text
 
 

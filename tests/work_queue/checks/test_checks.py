@@ -224,7 +224,9 @@ async def test_three_broken_turns_are_mailed_and_then_none_until_a_person_begins
     async def break_turn():
         """Return the mail about a turn. That mail is the cause of a turn that follows at once."""
         for working in (1, 0):
-            await post.app.state.database.run("sessions.save", agent="ann", inbox=None, working=working, memory="{}")
+            await post.app.state.services.database.run(
+                "sessions.save", agent="ann", inbox=None, working=working, memory="{}"
+            )
             await post.let_pass(0)
         turn = (await ann.call_as_checker("GET", ""))["turn"]
         await ann.call_as_checker("POST", "/turn-failures", {"turn": turn, "text": "test_total fails"})
@@ -247,4 +249,4 @@ async def test_a_completion_does_not_read_all_todos(post, person):
         assert await TodoStore(tx).complete([Outcome(id=todo.id, lease_id=todo.lease_id, outcome="done")])
         assert await tx.execute(count_scans) == before
 
-    await post.app.state.database.transaction(complete)
+    await post.app.state.services.database.transaction(complete)

@@ -76,7 +76,7 @@ async def list_all_calls(post, things):
 
 
 async def count_writes(post):
-    return await post.app.state.database.transaction(lambda tx: tx.execute("select total_changes()"))
+    return await post.app.state.services.database.transaction(lambda tx: tx.execute("select total_changes()"))
 
 
 async def read_rows(post):
@@ -89,7 +89,7 @@ async def read_rows(post):
                 rows |= {f"{table} {row}" for row in await tx.execute(f"select {lasting} from {table}")}
         return rows
 
-    return await post.app.state.database.transaction(read)
+    return await post.app.state.services.database.transaction(read)
 
 
 def read_table():
@@ -111,7 +111,7 @@ async def test_no_route_shows_or_changes_another_queue(post, person, ann):
     async with await create_limited(post, person, "other") as limited:
         things = await fill_queue(post, person, ann)
         marks = [QUEUE, SECRET, COMMIT, *(value for thing in things for value in thing.values())]
-        await post.app.state.background.stop()  # so that only requests change anything
+        await post.app.state.services.background.stop()  # so that only requests change anything
         await limited.request("GET", "/v1/todos")  # the first call makes the token's name known
         treatments = {}
         before = await read_rows(post)
@@ -147,6 +147,6 @@ async def test_a_lease_serves_only_in_the_tokens_queues(post, person, verb):
             await limited.request("POST", f"/v1/todos/{hidden.id}/{verb}", body | {"lease_id": hidden.lease_id})
         assert await person.get(hidden) == hidden
 
-        post.app.state.queues.known.pop("build-1")  # as if another daemon had just added it
+        post.app.state.services.queues.known.pop("build-1")  # as if another daemon had just added it
         changed = await limited.request("POST", f"/v1/todos/{own.id}/{verb}", body | {"lease_id": own.lease_id})
         assert changed["updated_at"] != own["updated_at"]

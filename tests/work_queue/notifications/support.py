@@ -5,7 +5,7 @@ from work_queue.outbox.support import reaches
 
 async def effects(post):
     sql = "select id from todos where kind = 'notification' order by id"
-    return [id for (id,) in await post.app.state.database.transaction(lambda tx: tx.execute(sql))]
+    return [id for (id,) in await post.app.state.services.database.transaction(lambda tx: tx.execute(sql))]
 
 
 async def deliver(post, topic):

@@ -53,9 +53,9 @@ async def test_events_are_joined_with_links(post, anna, topic):
     await anna.create("q", "Unclear")
     asked = await claim(anna)
     question = Outcome(id=asked["id"], lease_id=asked["lease_id"], outcome="asked", note="Which\ncart?")
-    await post.app.state.todos.leases.finish(PERSON, [question])
+    await post.app.state.services.todos.leases.finish(PERSON, [question])
     stranger = await anna.create("q", "Hi @everyone", trusted=False)
-    await post.app.state.blocking.require_approval({"q"})
+    await post.app.state.services.blocking.require_approval({"q"})
     [message] = await deliver(post, topic)
     assert message["title"] == "Postroom: 1 question, 1 approval request, 1 dead letter"
     assert message["message"].split("\n\n") == [
@@ -77,7 +77,7 @@ async def test_done_on_request_fits_in_one_message(post, anna, topic):
 
 
 async def test_two_watchers_notify_a_problem_once(post, topic):
-    state = post.app.state
+    state = post.app.state.services
     await configure(post, topic.url)
     paused, stuck = (
         Problem(kind=kind, name="x", what="x", why="y", since=None, fix="") for kind in ("runner", "source")
@@ -113,7 +113,7 @@ async def test_a_bad_url_is_a_problem_and_loses_nothing(post, anna, topic, tmp_p
     assert "no notifications are configured" in (await run_command(post, "notify", "test"))[2]
     await configure(post, f"file:{tmp_path}/url")
     reason = f"there is no file:{tmp_path}/url"
-    await ProblemWatcher(post.app.state.notifications, post.app.state.monitor).check()
+    await ProblemWatcher(post.app.state.services.notifications, post.app.state.services.monitor).check()
     assert {(each.kind, each.why) for each in await problems(post)} == {("notification", reason)}
     assert await run_command(post, "notify", "test") == (1, f"phone: {reason}\n", "")
     await finish(anna)
@@ -124,7 +124,7 @@ async def test_a_bad_url_is_a_problem_and_loses_nothing(post, anna, topic, tmp_p
     assert await run_command(post, "notify", "test") == (0, "phone: sent\n", "")
     assert [each["title"] for each in topic.messages()] == ["Postroom: 1 dead letter", "Postroom: test"]
     assert topic.name not in caplog.text
-    assert topic.name not in str([await post.app.state.todos.get(PERSON, id) for id in await effects(post)])
+    assert topic.name not in str([await post.app.state.services.todos.get(PERSON, id) for id in await effects(post)])
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ def collaborators(thread_launcher):
 
 
 async def test_a_pause_is_notified_once_for_each_cause(post, rig, topic):
-    watcher = ProblemWatcher(post.app.state.notifications, post.app.state.monitor)
+    watcher = ProblemWatcher(post.app.state.services.notifications, post.app.state.services.monitor)
     notify = f'[[notify]]\nname = "phone"\nurl = "{topic.url}"\nevents = ["runner"]\n'
 
     async def messages():

@@ -20,21 +20,23 @@ def handle(post, *steps, **options):
                 raise step
             await step()
 
-    post.app.state.outbox.register("push", Handler(perform=perform, **options))
+    post.app.state.services.outbox.register("push", Handler(perform=perform, **options))
     return attempts
 
 
 async def add(post, **fields):
     effect = Effect(kind="push", title="Push the branch", **fields)
-    return await post.app.state.todos.transaction(lambda tx: post.app.state.outbox.add(tx, effect))
+    return await post.app.state.services.todos.transaction(lambda tx: post.app.state.services.outbox.add(tx, effect))
 
 
 async def reaches(post, id, shown, attempts=0):
     async with asyncio.timeout(PATIENCE_S):
-        while (todo := await post.app.state.todos.get(PERSON, id)).shown != shown or len(todo.attempts) < attempts:
+        while (todo := await post.app.state.services.todos.get(PERSON, id)).shown != shown or len(
+            todo.attempts
+        ) < attempts:
             await asyncio.sleep(0.01)
     return todo
 
 
 async def problems(post):
-    return (await post.app.state.monitor.status(PERSON)).problems
+    return (await post.app.state.services.monitor.status(PERSON)).problems

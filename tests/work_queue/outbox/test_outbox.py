@@ -19,11 +19,11 @@ async def test_an_effect_is_undone_with_its_cause(post):
     attempts = handle(post)
 
     async def work(tx):
-        await post.app.state.outbox.add(tx, Effect(kind="push", title="Push", payload="undone", subject="s"))
+        await post.app.state.services.outbox.add(tx, Effect(kind="push", title="Push", payload="undone", subject="s"))
         raise Conflict("no")
 
     with pytest.raises(Conflict):
-        await post.app.state.todos.transaction(work)
+        await post.app.state.services.todos.transaction(work)
     await reaches(post, await add(post, payload="kept", subject="s"), "done")
     assert [each.payload for each in attempts] == ["kept"]
 
@@ -66,14 +66,14 @@ async def test_cancelling_an_effect_stops_its_handler(post, monkeypatch):
     attempts = handle(post, lambda: never)
     id = await add(post)
     await until(lambda: attempts)
-    await post.app.state.todos.cancel(PERSON, id)
+    await post.app.state.services.todos.cancel(PERSON, id)
     await until(never.cancelled)
 
 
 async def test_a_pinned_effect_waits_for_its_daemon(post):
     handle(post)
-    other = Outbox(post.app.state.todos, "elsewhere")
-    other.handlers = post.app.state.outbox.handlers
+    other = Outbox(post.app.state.services.todos, "elsewhere")
+    other.handlers = post.app.state.services.outbox.handlers
     pinned = await add(post, daemon=other.daemon)
     await reaches(post, await add(post), "done")
     await post.let_pass(301)
@@ -99,7 +99,7 @@ async def test_a_person_sees_and_retries_a_dead_effect(post, browser):
     id = (await reaches(post, await add(post, merge_key="k"), "dead")).id
     await post.let_pass(3 * 86_400)
     waiting = await add(post, merge_key="k", daemon="daemon:other")
-    await post.app.state.todos.add_queues(["q"])
+    await post.app.state.services.todos.add_queues(["q"])
     assert 'value="_outbox"' in await read(browser, "/")
     assert "push rejected" in (await read(browser, f"/todos/{id}")).lower()
     assert "daemon:other" in await read(browser, f"/todos/{waiting}")
@@ -109,7 +109,7 @@ async def test_a_person_sees_and_retries_a_dead_effect(post, browser):
 
 
 async def test_agents_and_lists_do_not_see_effects(post, anna):
-    state = post.app.state
+    state = post.app.state.services
     handle(post, PermanentFailure("no"), EffectFailed("later"), asyncio.Event().wait)
     ids = [(await reaches(post, await add(post), shown)).id for shown in ("dead", "failed", "running", "done")]
     ids.append(await add(post, daemon="admin"))

@@ -87,7 +87,9 @@ async def test_a_refused_plan_names_the_cause_and_stores_nothing(anna):
 
 async def test_the_creator_hears_once_that_a_plan_is_stuck_and_once_that_it_has_finished(post, anna, bob):
     async def news():
-        await asyncio.gather(*(upkeep.PlanUpkeep(post.app.state.todos, post.app.state.plans).tick() for _ in range(2)))
+        await asyncio.gather(
+            *(upkeep.PlanUpkeep(post.app.state.services.todos, post.app.state.services.plans).tick() for _ in range(2))
+        )
         return [message.body.split(" ", 3)[3][:12] for message in (await anna.inbox()).messages]
 
     await create(anna, notify=True)
@@ -120,7 +122,9 @@ async def test_linked_todos_without_a_plan_have_a_graph(anna):
 async def test_a_runs_plan_needs_approval_and_is_withheld_from_runs(post, anna):
     scope = RunScope(id="run_1", runner="r", todo_id="td_1", delegate_to=frozenset())
     caller = Caller(name="r", role="agent", token="run:r", run=scope, trusted_only=True)
-    plan = await post.app.state.plans.create(caller, NewPlan(title="secret", queue="q", steps=[{"title": "secret"}]))
+    plan = await post.app.state.services.plans.create(
+        caller, NewPlan(title="secret", queue="q", steps=[{"title": "secret"}])
+    )
     assert "secret" not in repr(plan)
     assert not (await anna.get(plan.steps[0].id)).trusted
 

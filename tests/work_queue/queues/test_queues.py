@@ -33,7 +33,7 @@ async def test_only_an_empty_queue_can_be_removed(post, anna):
 
 async def test_a_todo_from_a_daemon_that_missed_the_removal_brings_the_queue_back(post, anna):
     await anna.request("PATCH", "/v1/queues/q", {"paused": True})
-    other = Todos(post.app.state.database, post.app.state.agents)
+    other = Todos(post.app.state.services.database, post.app.state.services.agents)
     await other.tick()
     await anna.request("DELETE", "/v1/queues/q")
     await other.create(Caller("bob", "agent"), [NewTodo(queue="q", title="Late")])

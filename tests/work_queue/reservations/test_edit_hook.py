@@ -49,7 +49,9 @@ async def test_a_warning_that_came_too_late_is_repeated(post, anna, shop):
     await anna.reserve_files("a", reason="Login")
     said = Said(session_id="s1", cwd=str(shop), tool_input={"file_path": "a"})
     for _ in range(2):
-        assert await check_edit(post.app.state.reservations, Caller("bob", "agent"), said, own=(), has_left=has_left)
+        assert await check_edit(
+            post.app.state.services.reservations, Caller("bob", "agent"), said, own=(), has_left=has_left
+        )
 
 
 def test_the_installed_command_fails_open(tmp_path, monkeypatch):

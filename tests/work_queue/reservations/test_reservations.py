@@ -110,7 +110,9 @@ async def test_a_reason_is_only_as_visible_as_its_todo(post, anna):
             await guest.reserve_files("a", reason="Mine")
         with pytest.raises(Forbidden):
             await guest.release_files(holder="anna")
-    [seen] = await post.app.state.reservations.find(Caller("fixer", "agent", trusted_only=True), ReservationFilter())
+    [seen] = await post.app.state.services.reservations.find(
+        Caller("fixer", "agent", trusted_only=True), ReservationFilter()
+    )
     assert seen.reason is None
 
 

@@ -79,13 +79,13 @@ async def test_a_question_blocks_without_using_an_attempt(post, anna, bob):
 async def test_approval_restrains_only_unattended_claims(post, anna, flags):
     _, todo, _ = await run_command(post, "todo", "create", "q", "t", "--untrusted", "--json", *flags)
     assert await claim_trusted(anna) == []
-    await post.app.state.blocking.require_approval({"q"})
+    await post.app.state.services.blocking.require_approval({"q"})
     assert (await anna.get(todo["id"]))["blocked"] == "approval"
     assert await claim_trusted(anna) == []
     taken = await claim(anna)
     assert (taken["trusted"], taken["blocked"]) == (False, None)
     await act(anna, taken, "release")
-    await post.app.state.blocking.require_approval({"q"})
+    await post.app.state.services.blocking.require_approval({"q"})
     with pytest.raises(Conflict, match="changed since you read"):
         await post_to(anna, todo, "approve", event_id="ev_older")
     assert (await run_command(post, "todo", "approve", todo["id"]))[0] == 0
@@ -96,7 +96,7 @@ async def test_approval_restrains_only_unattended_claims(post, anna, flags):
 async def test_an_unapproved_todo_does_not_hold_its_subject(post, anna):
     stranger = await anna.create("q", "stranger", subject="s", trusted=False)
     await anna.create("q", "owner", subject="s")
-    await post.app.state.blocking.require_approval({"q"})
+    await post.app.state.services.blocking.require_approval({"q"})
     await post.let_pass(1)
     assert [todo["title"] for todo in await claim_trusted(anna)] == ["owner"]
     assert await anna.claim_next() == []
@@ -130,7 +130,7 @@ async def test_a_retried_todo_waits_for_its_running_follow_up(anna, bob):
 
 @on_sqlite
 async def test_sqlite_finds_the_next_todo_of_a_subject_by_its_index(post):
-    database = post.app.state.database
+    database = post.app.state.services.database
     for name in ("blocking.idle_subjects", "blocking.advance"):
         sql = "explain query plan " + database.statements[name].replace(":rows", "'[]'")
         plan = str(await database.transaction(lambda tx, sql=sql: tx.execute(sql)))
@@ -139,7 +139,7 @@ async def test_sqlite_finds_the_next_todo_of_a_subject_by_its_index(post):
 
 
 async def test_a_todo_with_a_subject_is_signalled_once(post, anna):
-    with post.app.state.database.signals.watch() as changes:
+    with post.app.state.services.database.signals.watch() as changes:
         ids = [(await anna.create("q", title, subject="shop#7")).id for title in ("active", "behind it")]
     signalled = [changes.get_nowait().id for _ in range(changes.qsize())]
     assert [id for id in signalled if id in ids] == ids

@@ -32,7 +32,7 @@ async def test_a_claim_is_never_empty_while_its_todo_is_being_updated(anna, data
 
 async def test_a_claim_waits_for_the_only_todo_if_it_is_locked(post, anna, database_url, monkeypatch):
     todo = await anna.create("q", "t")
-    database, run = post.app.state.database, post.app.state.database.run
+    database, run = post.app.state.services.database, post.app.state.services.database.run
     with psycopg.connect(database_url) as other:
         other.execute("update todos set priority = 1")
 

@@ -13,7 +13,7 @@ AGENTS = [Caller(name=f"agent-{number}", role="admin") for number in range(4)]
 
 @pytest.fixture
 def todos(post):
-    return post.app.state.todos
+    return post.app.state.services.todos
 
 
 async def create(todos, *contents):

@@ -22,7 +22,7 @@ async def test_a_claim_ends_at_its_bytes_and_the_next_one_goes_on(anna):
 
 async def test_delays_end_in_batches(post, anna):
     await create_large(anna, delay_s=3600)
-    database = post.app.state.database
+    database = post.app.state.services.database
 
     async def end_delays(tx):
         await tx.execute("update todos set available_at = 1")

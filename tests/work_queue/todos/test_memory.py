@@ -27,7 +27,7 @@ async def create(client, count, **fields):
 
 def watch(post, monkeypatch, statement):
     """Return a list with a pair for each run of a statement: how many were under way, and how many rows it returned."""
-    database, run, running, seen = post.app.state.database, post.app.state.database.run, [], []
+    database, run, running, seen = post.app.state.services.database, post.app.state.services.database.run, [], []
 
     async def watched(name, /, **values):
         if name != statement:
@@ -47,15 +47,15 @@ def watch(post, monkeypatch, statement):
 async def test_claims_of_several_todos_take_turns(post, anna, monkeypatch, statement, key):
     await create(anna, 26)
     wanted = Claim(queues=["q"], limit=2, claim_key=key)
-    await post.app.state.todos.claim_next(ANNA, wanted)
+    await post.app.state.services.todos.claim_next(ANNA, wanted)
     seen = watch(post, monkeypatch, statement)
-    claims = await asyncio.gather(*(post.app.state.todos.claim_next(ANNA, wanted) for _ in range(12)))
+    claims = await asyncio.gather(*(post.app.state.services.todos.claim_next(ANNA, wanted) for _ in range(12)))
     assert [len(claim) for claim in claims] == [2] * 12
     assert max(running for running, _ in seen) == 8
 
 
 async def test_single_claims_and_reads_are_joined_up_to_a_limit(post, anna, monkeypatch):
-    ids, todos = await create(anna, 110), post.app.state.todos
+    ids, todos = await create(anna, 110), post.app.state.services.todos
     claims, reads = watch(post, monkeypatch, "todos.claim"), watch(post, monkeypatch, "todos.get")
     await asyncio.gather(*(todos.claim_next(ANNA, Claim(queues=["q"])) for _ in ids))
     read = await asyncio.gather(*(todos.get(ANNA, id) for id in ids))
@@ -71,6 +71,6 @@ async def test_observers_get_large_todos_in_batches(post, anna):
     async def handle(_, transitions):
         batches.append([each.todo.id for each in transitions])
 
-    post.app.state.todos.observe(Observer(kinds={"done"}, handle=handle))
+    post.app.state.services.todos.observe(Observer(kinds={"done"}, handle=handle))
     await anna.finish([{"id": todo.id, "lease_id": todo.lease_id} for todo in claimed])
     assert batches == [ids[:3], ids[3:]]

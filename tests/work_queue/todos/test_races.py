@@ -63,7 +63,9 @@ async def test_each_todo_has_one_owner_among_64_processes(post: Post, anna: Clie
     assert racing.returncode == 0
     owners = [line.split() for line in output.decode().splitlines()]
     assert (len(owners), len(dict(owners))) == (400, 400)
-    stored = await post.app.state.database.transaction(lambda tx: tx.execute("select id, owner, attempt from todos"))
+    stored = await post.app.state.services.database.transaction(
+        lambda tx: tx.execute("select id, owner, attempt from todos")
+    )
     assert {(id, owner, 1) for id, owner in owners} == set(stored)
 
 

@@ -37,7 +37,7 @@ async def http(post):
 @pytest.fixture
 def loaded(post, monkeypatch):
     """For each statement outside transactions, how many rows each of its runs returned."""
-    run = post.app.state.database.run
+    run = post.app.state.services.database.run
     counts = defaultdict(list)
 
     async def counted(name, /, **values):
@@ -45,7 +45,7 @@ def loaded(post, monkeypatch):
         counts[name].append(len(rows))
         return rows
 
-    monkeypatch.setattr(post.app.state.database, "run", counted)
+    monkeypatch.setattr(post.app.state.services.database, "run", counted)
     return counts
 
 
@@ -86,7 +86,7 @@ async def with_results(http):
 
 
 def before_second_chunk(post, monkeypatch, interrupt):
-    todos = post.app.state.todos.store
+    todos = post.app.state.services.todos.store
     attempts = todos.attempts
     calls = []
 

@@ -117,9 +117,9 @@ async def test_who_claims_while_the_clock_is_set_has_the_usual_time(
 ) -> None:
     monkeypatch.setattr(service, "LONGEST_GAP_MS", 15_000)
     todo = await anna.create("builds", "x")
-    post.app.state.database.clock_offset_ms += 1000 * before
+    post.app.state.services.database.clock_offset_ms += 1000 * before
     await claim(anna, lease_s=30)
-    post.app.state.database.clock_offset_ms += 1000 * after
+    post.app.state.services.database.clock_offset_ms += 1000 * after
     states = []
     for _ in range(5):
         await post.let_pass(10)
@@ -130,8 +130,8 @@ async def test_who_claims_while_the_clock_is_set_has_the_usual_time(
 async def test_no_lease_ends_if_the_clock_is_set_in_the_middle_of_a_tick(post: Post, anna: Client) -> None:
     await anna.create("builds", "x")
     await claim(anna, lease_s=30)
-    post.app.state.database.clock_offset_ms += 3_600_000
-    assert await post.app.state.database.run("todos.expire", embedded=False) == []
+    post.app.state.services.database.clock_offset_ms += 3_600_000
+    assert await post.app.state.services.database.run("todos.expire", embedded=False) == []
 
 
 async def test_a_clock_that_is_set_ends_no_run_and_lifts_no_limit(
@@ -141,7 +141,7 @@ async def test_a_clock_that_is_set_ends_no_run_and_lifts_no_limit(
     await anna.request("PATCH", "/v1/queues/builds", {"max_running": 1})
     for title in "ab":
         await anna.create("builds", title)
-    todo, database = await claim(anna, lease_s=30), post.app.state.database
+    todo, database = await claim(anna, lease_s=30), post.app.state.services.database
     unset = dict.fromkeys(
         ("subject", "program", "protocol", "repository", "workspace", "base", "check_command", "taken_by")
     )
@@ -160,13 +160,13 @@ async def test_a_clock_that_is_set_ends_no_run_and_lifts_no_limit(
     )
     database.clock_offset_ms += 3_600_000
     await database.run("runners.forget", id="r")  # as a daemon on another machine tries each second
-    [run] = await post.app.state.runners.list_runs()
+    [run] = await post.app.state.services.runners.list_runs()
     assert (run.ended_at, await anna.claim_next()) == (None, [])
     await act(anna, todo, "complete")
     await database.run("runners.forget", id="r")
     anna.http.headers[VERSION_HEADER] = VERSION
     await anna.request("POST", "/v1/runs/r", {"outcome": "done", "branch": "fix"})
-    [run] = await post.app.state.runners.list_runs()
+    [run] = await post.app.state.services.runners.list_runs()
     assert (run.outcome, run.branch) == ("done", "fix")
 
 
@@ -201,7 +201,7 @@ async def test_heartbeats_keep_a_todo_and_take_it_back(post: Post, anna: Client,
 
 async def attach(post: Post, name: str) -> None:
     """Let the daemon see whether this agent works."""
-    await post.app.state.agents.attach(ADMIN, Address("tmux", {"pane": name}), Attachment(name=name))
+    await post.app.state.services.agents.attach(ADMIN, Address("tmux", {"pane": name}), Attachment(name=name))
 
 
 async def test_a_lease_lives_as_long_as_its_owner_works(post: Post, anna: Client, bob: Client) -> None:
@@ -212,7 +212,7 @@ async def test_a_lease_lives_as_long_as_its_owner_works(post: Post, anna: Client
     await anna.request("PATCH", "/v1/queues/builds", {"lease_s": 100})
     assert [todo["lease_s"] for todo in (seen, named, unseen, await claim(bob))] == [300, 400, 3600, 100]
     for _ in range(5):
-        post.app.state.agents.saw("anna")
+        post.app.state.services.agents.saw("anna")
         await post.let_pass(200)
     assert [(await bob.get(todo["id"]))["state"] for todo in todos] == ["claimed", "pending", "claimed", "pending"]
 
@@ -411,7 +411,7 @@ async def test_a_waiting_claim_gets_work_at_once(anna: Client, bob: Client) -> N
 
 @pytest.mark.usefixtures("quick_polls")
 async def test_a_fault_in_one_part_stops_no_other(post: Post, anna: Client) -> None:
-    post.app.state.ticks.insert(0, lambda: 1 / 0)
+    post.app.state.services.ticks.insert(0, lambda: 1 / 0)
     await anna.create("builds", "x", delay_s=0.2)
     assert await anna.claim_next(wait_s=10)
 
@@ -420,19 +420,22 @@ async def test_who_leaves_while_waiting_claims_nothing(post: Post, anna: Client,
     waiting = asyncio.create_task(anna.claim_next(["builds"], wait_s=20))
     await until(lambda: post.awaits("queue:builds"))
     waiting.cancel()
-    await until(lambda: not post.awaits("queue:builds") and not post.app.state.database.signals.undoing)
+    await until(lambda: not post.awaits("queue:builds") and not post.app.state.services.database.signals.undoing)
     await bob.create("builds", "x")
     assert (await claim(bob))["attempt"] == 1
 
 
 async def test_a_claim_that_is_cancelled_at_any_moment_is_given_back(post: Post, anna: Client) -> None:
     await anna.request("POST", "/v1/todos/batch", {"todos": [{"queue": "builds", "title": "x"}] * 40})
-    claims = [asyncio.create_task(post.app.state.todos.claim_next(Caller("carl", "agent"), Claim())) for _ in range(40)]
+    claims = [
+        asyncio.create_task(post.app.state.services.todos.claim_next(Caller("carl", "agent"), Claim()))
+        for _ in range(40)
+    ]
     for claiming in claims:
         await asyncio.sleep(0.0005)
         claiming.cancel()
     kept = [claimed for claimed in await asyncio.gather(*claims, return_exceptions=True) if isinstance(claimed, list)]
-    await until(lambda: not post.app.state.database.signals.undoing)
+    await until(lambda: not post.app.state.services.database.signals.undoing)
     left = await anna.claim_next(limit=100)
     assert len(kept) + len(left) == 40
     assert {todo["attempt"] for todo in left} <= {1}
@@ -442,7 +445,7 @@ async def test_a_claim_that_was_repeated_is_not_given_back(
     post: Post, anna: Client, bob: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await bob.create("builds", "x")
-    todos, claimed, repeated = post.app.state.todos, asyncio.Event(), asyncio.Event()
+    todos, claimed, repeated = post.app.state.services.todos, asyncio.Event(), asyncio.Event()
     take = todos.store.claim_together
 
     async def take_slowly(*arguments: Any) -> Any:

@@ -18,7 +18,7 @@ def observe(post, queues=None):
     async def handle(tx, transitions):
         seen.extend(each.kind for each in transitions)
 
-    post.app.state.todos.observe(Observer(handle=handle, kinds=get_args(Kind), queues=queues))
+    post.app.state.services.todos.observe(Observer(handle=handle, kinds=get_args(Kind), queues=queues))
     return seen
 
 
@@ -26,12 +26,12 @@ async def test_each_transition_is_seen_once(post, anna):
     seen = observe(post)
     for _ in range(2):
         todo = await anna.create("q", "work", id="td_once", trusted=False, max_attempts=2)
-    await post.app.state.blocking.require_approval({"q"})
+    await post.app.state.services.blocking.require_approval({"q"})
     await post_to(anna, todo, "approve")
     assert seen == ["created", "blocked", "requeued"]
     asked = Outcome(id=todo["id"], lease_id=(await claim(anna))["lease_id"], outcome="asked", note="Why?")
-    await post.app.state.todos.leases.finish(ANNA, [asked])
-    await post.app.state.blocking.answer(ANNA, todo["id"], "Because.")
+    await post.app.state.services.todos.leases.finish(ANNA, [asked])
+    await post.app.state.services.blocking.answer(ANNA, todo["id"], "Because.")
     await act(anna, await post_to(anna, todo, "claim"), "fail")
     assert seen[3:] == ["claimed", "asked", "requeued", "claimed", "failed"]
     await post.let_pass(60)
@@ -46,7 +46,7 @@ async def test_each_transition_is_seen_once(post, anna):
 
 
 async def test_only_observed_queues_pay_for_a_transaction(post, monkeypatch):
-    todos, seen, opened = post.app.state.todos, observe(post, {"observed"}), []
+    todos, seen, opened = post.app.state.services.todos, observe(post, {"observed"}), []
     transaction = todos.transitions.transaction
     monkeypatch.setattr(todos.transitions, "transaction", lambda work, *_: opened.append(work) or transaction(work))
     for queue, expected in (("plain", []), ("observed", ["created", "claimed", "done"])):
@@ -61,7 +61,7 @@ async def test_a_failing_observer_undoes_the_transition(post, anna):
     async def handle(tx, transitions):
         raise RuntimeError("broken")
 
-    todos = post.app.state.todos
+    todos = post.app.state.services.todos
     todos.observe(Observer(handle=handle, kinds={"done"}))
     await anna.create("q", "work")
     todo = await claim(anna)
@@ -71,7 +71,7 @@ async def test_a_failing_observer_undoes_the_transition(post, anna):
 
 
 async def test_a_todo_from_another_transaction_is_active_after_the_commit(post, anna):
-    todos = post.app.state.todos
+    todos = post.app.state.services.todos
     await todos.add_queues(["q"])
     new = [NewTodo(queue="q", title=title, subject="shop#7", idempotency_key="k") for title in ("old", "new")]
     drafts = [Draft(todo=todo, created_by="source:shop") for todo in new]

@@ -25,7 +25,7 @@ class Team:
 
     async def show(self, name, status):
         """Record what a look at the agent's pane would."""
-        database = self.post.app.state.database
+        database = self.post.app.state.services.database
         [(now,)] = await database.run("trace.now")
         sql = f"update agents set status = '{status}', status_since = {now} where name = '{name}'"
         await database.transaction(lambda tx: tx.execute(sql))

@@ -31,7 +31,7 @@ class Daemon:
         await self.stack.enter_async_context(app.router.lifespan_context(app))
         await self.stack.enter_async_context(serve_app(app, self.settings.socket))
         self.post = Post(app, self.settings)
-        self.state = app.state
+        self.state = app.state.services
 
     async def client(self, name):
         if name not in self.clients:

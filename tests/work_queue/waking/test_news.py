@@ -66,7 +66,7 @@ async def test_a_worker_hears_only_of_the_todos_that_it_loses(team, person):
     await person.cancel(released)
     await person.cancel(cancelled, reason="not needed")
     assert await team.mail(ann) == [f"Stop working on the todo {cancelled.id}: cancelled by admin: not needed"]
-    await team.post.app.state.todos.take_back(Caller("admin", "admin"), taken.id)
+    await team.post.app.state.services.todos.take_back(Caller("admin", "admin"), taken.id)
     assert await team.mail(ann) == [f"Stop working on the todo {taken.id}: admin took it back"]
 
 
@@ -87,7 +87,7 @@ async def test_news_outlasts_a_day_without_a_daemon(team, monkeypatch):
     async def send_nothing():
         pass
 
-    state = team.post.app.state
+    state = team.post.app.state.services
     lead = await team.start("lead")
     ann = await team.start("ann")
     monkeypatch.setattr(state.notices.news, "send", send_nothing)
@@ -102,7 +102,7 @@ async def test_a_holder_whose_turn_ended_without_a_daemon_is_asked_to_go_on(team
     ann = await team.start("ann")
     todo = await ann.claim(await person.create("inbox", "X"))
     await team.show("ann", "is working")
-    team.post.app.state.notices.news = News(team.post.app.state.database)
+    team.post.app.state.services.notices.news = News(team.post.app.state.services.database)
     assert await team.mail(ann, after_s=1) == []
     await team.show("ann", "is idle")
     [notice] = await team.mail(ann)

@@ -145,7 +145,7 @@ async def test_concurrent_daemons_send_one_notice(team, person):
     agents = [await team.start(name) for name in ("ann", "bob")]
     for _ in range(5):
         todo = await person.create("inbox", "X")
-        await asyncio.gather(*(Waker(team.post.app.state.database).reconcile() for _ in range(4)))
+        await asyncio.gather(*(Waker(team.post.app.state.services.database).reconcile() for _ in range(4)))
         assert [id for agent in agents for id in await team.woken_for(agent)] == [todo.id]
         await person.claim(todo)
 

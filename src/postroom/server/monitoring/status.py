@@ -31,7 +31,6 @@ from postroom.unattended.runners.service import Runners
 STUCK_AFTER_MS = 300_000
 """How long a todo or message may wait before it counts as a problem."""
 AGENTS = "postroom agents"
-"""Read once, since the package may be removed or replaced while the daemon runs."""
 
 
 @dataclass

@@ -42,7 +42,7 @@ def count(outcome):
             "pull requests": len(history.find("pull")),
         }
     )
-    verdict.totals.update(f"disposition: {each['disposition']}" for each in outcome.requests or ())
+    verdict.totals.update(f"disposition: {each['disposition']}" for each in outcome.requests)
     if "Traceback" in outcome.log:
         verdict.faults.append(("traceback", "see the daemon's log"))
     if outcome.error:
@@ -56,7 +56,7 @@ def describe(outcome, verdict):
     requests = [
         f"{each['key']} {each['disposition']} {(each['todo_id'] or '')[-8:]} {each['reason']}"
         + " (pending)" * each["is_pending"]
-        for each in outcome.requests or ()
+        for each in outcome.requests
     ]
     todos = [
         f"{each['id'][-8:]} {each['kind']} {each['subject']} {each['reason'] or each['blocked'] or each['state']}"
@@ -96,9 +96,6 @@ class _Issue:
     # Each trusted request has one disposition, and reaches an agent unless it is declined or withdrawn.
 
     def _check_request(self, request):
-        if self.outcome.requests is None:
-            is_owed = self._is_request(request) and not any(self._grounds(request, request.at).values())
-            return self._check_delivery(request, request.at) if is_owed else None
         place = re.escape(str((request.pull or self.issue).number))
         rows = [each for each in self.outcome.requests if re.search(rf"[#!]{place}:\w+:{request.id}$", each["key"])]
         if len(rows) != 1:

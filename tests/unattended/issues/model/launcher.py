@@ -19,7 +19,6 @@ from leftovers import temporary_folder
 from postroom.core.db.postgres import PostgreSQL
 from postroom.core.db.sqlite import SQLite
 from postroom.core.settings import Settings
-from postroom.sources.settings import Source
 from unattended.issues.model.clock import REAL_WAIT_S, map_offset, read_offset_ms
 
 ROOT = Path(__file__).parents[4]
@@ -37,9 +36,8 @@ CONSTANTS = {
 
 
 class Launcher:
-    def __init__(self, process, *, is_release):
-        self._process, self.is_release = process, is_release
-        self.has_dispositions, self.source_settings = json.loads(process.stdout.readline())
+    def __init__(self, process):
+        self._process = process
 
     def start(self, *, data, database, clock):
         """Return the process id of a new daemon."""
@@ -50,7 +48,7 @@ class Launcher:
 
 @contextmanager
 def launching(release=None):
-    """Yield a launcher for the installed code, or for a git revision with the same module names."""
+    """Yield a launcher for the installed code, or for a git revision with the same module names and settings."""
     with temporary_folder() as folder:
         if release:
             archive = subprocess.check_output(["git", "-C", ROOT, "archive", release, "src"])
@@ -59,7 +57,7 @@ def launching(release=None):
         variables = os.environ | {"PYTHONPATH": f"{folder}/src:{ROOT}/tests", "GIT_CONFIG_GLOBAL": os.devnull}
         command, pipe = [sys.executable, "-P", "-m", __name__], subprocess.PIPE
         with subprocess.Popen(command, env=variables, stdin=pipe, stdout=pipe, text=True) as process:
-            yield Launcher(process, is_release=bool(release))
+            yield Launcher(process)
 
 
 def _replace(path, value):
@@ -95,7 +93,6 @@ def _main():
     import_module("postroom.server.tools").build_server()  # its tools are cached, and much of a daemon's start
     gc.freeze()
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-    print(json.dumps([True, list(Source.model_fields)]), flush=True)
     for line in sys.stdin:
         if not (pid := os.fork()):
             return _serve(**json.loads(line))

@@ -38,7 +38,7 @@ class Restless(Exception):
 class Outcome:
     history: History
     error: str
-    requests: list[dict] | None
+    requests: list[dict]
     """None for a release that stores no dispositions."""
     todos: list[dict]
     finished_runs: set[str]
@@ -70,7 +70,7 @@ def play(seed, *, hosted, launcher, database=None, people=People):
         return Outcome(
             history=trial.history,
             error=error,
-            requests=daemon.rows("requests", columns) if launcher.has_dispositions else None,
+            requests=daemon.rows("requests", columns),
             todos=daemon.rows("todos", "id queue kind subject state reason blocked trusted note"),
             finished_runs={each["id"] for each in daemon.rows("runs", "id", "outcome = 'done'")},
             problems=status.json()["problems"] if status else [],

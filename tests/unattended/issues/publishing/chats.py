@@ -24,7 +24,7 @@ class Service(Server):
 
     async def send(self, body):
         """Deliver a signed webhook, and return the todos that it created."""
-        webhooks, now, id = self.post.app.state.webhooks, int(time.time()), str(uuid4())
+        webhooks, now, id = self.post.app.state.services.webhooks, int(time.time()), str(uuid4())
         provider = webhooks.source("chat").contract
         content = json.dumps({**body, "event_id": id, "webhookTimestamp": now * 1000}).encode()
         headers = {"content-type": "application/json", "linear-delivery": id, "x-slack-request-timestamp": str(now)}

@@ -11,7 +11,7 @@ class Desk:
     """A runner with `publish_to`, and perhaps a source `chat` that feeds it."""
 
     def __init__(self, post, hosted):
-        self.post, self.hosted, self.state, self.data = post, hosted, post.app.state, post.settings.data
+        self.post, self.hosted, self.state, self.data = post, hosted, post.app.state.services, post.settings.data
 
     async def configure(self, chat=None, source=(), **runner):
         polling = {"repositories": [self.hosted.name], "poll": True, "poll_interval_s": 3600, "respond_to": "comments"}

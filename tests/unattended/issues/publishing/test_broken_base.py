@@ -23,7 +23,7 @@ async def test_each_waiting_issue_says_why_and_gets_its_pull_request_after_the_r
     projects = [Project(post, hosted), Project(post, hosted)]
     await projects[0].configure(runner={"setup": "cat lock", "pause_on_broken_base": True})
     todo_ids = [await project.add() for project in projects]
-    await until(lambda: post.app.state.runners.obstacles.by_queue()["inbox"])
+    await until(lambda: post.app.state.services.runners.obstacles.by_queue()["inbox"])
     await post.let_pass(0)
 
     def says_why(project):

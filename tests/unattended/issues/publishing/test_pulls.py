@@ -23,7 +23,7 @@ PULL = OwnPull(
 
 
 async def test_a_later_push_keeps_the_rounds_and_a_merge_is_final(post):
-    pulls = OwnPulls(post.app.state.database)
+    pulls = OwnPulls(post.app.state.services.database)
     await pulls.record(PULL)
     assert [await pulls.count_round(PULL), await pulls.count_round(PULL)] == [1, 2]
     pull = await pulls.record(replace(PULL, repository="acme/shop", head="b2"))

@@ -46,7 +46,7 @@ async def test_a_conversation_with_lost_responses_has_each_reply_once(service, p
     for own in list(service.posted.values()):
         assert await service.send(service.event(**own)) == []
     assert await write(service, "Blue") == []
-    assert (await post.app.state.todos.get(DAEMON, id)).questions[0].answer == "Blue"
+    assert (await post.app.state.services.todos.get(DAEMON, id)).questions[0].answer == "Blue"
     await claim_and(anna, "complete", result={"summary": "Painted. " + "<ü>" * 5000})
     assert await settle(post) == []
     status, _ = service.texts()
@@ -98,7 +98,7 @@ async def test_a_reply_that_a_restored_backup_lacks_is_found_in_its_thread(servi
         await tx.execute("delete from replies")
         await tx.execute(f"insert into restores (restored_at) values ({int(1000 * time.time())})")
 
-    await post.app.state.database.transaction(restore)
+    await post.app.state.services.database.transaction(restore)
     await claim_and(anna, "complete", result="Painted.")
     assert await settle(post) == []
     [status] = service.texts()

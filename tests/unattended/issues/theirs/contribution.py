@@ -6,7 +6,7 @@ from unattended.issues.talk import Talk
 
 class Contribution(Talk):
     def __init__(self, post, hosted):
-        self.post, self.hosted, self.state = post, hosted, post.app.state
+        self.post, self.hosted, self.state = post, hosted, post.app.state.services
         self.folder, self.repository, self.branch = post.settings.data / "shop", hosted.name, "feature"
         self.author = "owner" if hosted.kind == "gitea" else "stranger"  # Gitea lets no reader propose a branch
 

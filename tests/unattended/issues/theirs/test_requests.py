@@ -187,7 +187,7 @@ async def test_a_fork_runs_only_as_the_commit_that_was_asked_about(theirs, hoste
     await theirs.change(runner=runner)
     await theirs.rest()
     _, second = hosted.pulls()
-    assert [run.has_foreign_code for run in await theirs.post.app.state.runners.list_runs()] == [True]
+    assert [run.has_foreign_code for run in await theirs.post.app.state.services.runners.list_runs()] == [True]
     assert hosted.read(second.head, "copy") == "seen next\n"
     assert "in a fork" in second.body
     assert fork.branches()["feature"] == last

@@ -51,7 +51,6 @@ def _steps(old: Reader) -> list[Step]:
     directory = Directory(old)
     return [
         Step("tokens", tokens.tokens(old), tokens.VALID),
-        Step("request_keys", tokens.request_keys(old), "old.requests"),
         Step("queues", todos.queues(old), todos.QUEUE_NAMES),
         Step("todos", todos.todos(old, directory), "old.todos"),
         Step("attempts", todos.attempts(old, directory), todos.ATTEMPTS),

@@ -19,9 +19,3 @@ def tokens(old: Reader) -> Iterator[Record]:
             **pick(row, "id name role digest created_at"),
             "queues": None if "*" in json.loads(row["queues"]) else row["queues"],
         }
-
-
-def request_keys(old: Reader) -> Iterator[Record]:
-    """The old digests match no request, so a repeat is refused instead of taking effect twice."""
-    for row in old.rows("select * from old.requests"):
-        yield {**pick(row, "key digest created_at"), "token": row["principal"], "ids": "[]", "finished": True}
