@@ -34,7 +34,7 @@ STORY = [
     "without Postroom: Ran 3 tests",
     "The fixer is a script",
     "the same run goes on",
-    "in a clean checkout",
+    "as if merged into `main`",
     "✅ `Test::test_empty_cart` fails without the fix",
 ]
 

@@ -54,7 +54,7 @@ async def test_a_finished_run_is_shown_with_its_log_and_cost(data, admin):
     assert runner(data, "log", id, "--raw") == stored.replace("\x1b", "\ufffd")
     assert json.loads(runner(data, "log", id, "--json")) == stored
     assert json.loads(runner(data, "log", id, "--json", "--raw"))["text"] == stored
-    assert runner(data, "cost").split()[-8:] == ["fixer", "1", "130,400", "122,000", "3,700", "$0.84", "$5.00", "$4.16"]
+    assert "fixer 1 130,400 122,000 3,700 $0.84 $5.00, $50.00 shared $4.16" in " ".join(runner(data, "cost").split())
     assert "has already ended" in runner(data, "stop", id, succeeds=False)
 
 

@@ -14,8 +14,8 @@ from postroom.forges.accounts import handle, jira_account
 from postroom.forges.jira.client import Jira
 from postroom.forges.model import Blocker
 from postroom.sources.issues import is_own
+from postroom.sources.mentions import NAME
 from postroom.sources.model import Provenance
-from postroom.sources.settings import NAME
 from postroom.sources.trust import TrustPolicy
 from standins.forges.web import Reply
 from standins.trackers.driver import PNG

@@ -35,6 +35,8 @@ from sources.receiver import build_receiver
 from sources.support import configure
 
 SETTINGS = """
+format = 2
+
 [[source]]
 name = "github"
 provider = "github"

@@ -163,7 +163,7 @@ async def test_agents_write_to_each_other_over_mcp(post: Post, bob: Client) -> N
 @on_sqlite
 async def test_the_swarms_commands(post: Post, anna: Client) -> None:
     async def run(name: str, *words: str, **environment: str) -> tuple[int, str]:
-        code = f"import sys; sys.argv[0] = {name!r}; from postroom.cli.message import run_pigeon; run_pigeon()"
+        code = f"import sys; sys.argv[0] = {name!r}; from postroom.cli.main import run_pigeon; run_pigeon()"
         environment = {**os.environ, "POSTROOM_DATA": str(post.settings.data), **environment}
         process = await asyncio.create_subprocess_exec(sys.executable, "-c", code, *words, env=environment, stdout=PIPE)
         output, _ = await process.communicate()

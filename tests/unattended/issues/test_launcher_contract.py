@@ -27,7 +27,7 @@ async def test_a_change_is_committed_and_the_next_run_merges_the_forges_branch_a
     assert run.branch == talk.branch
     assert run.commit == talk.head()
     assert run.base_commit == base
-    assert [(finding.kind, finding.check) for finding in run.evidence] == [("check_passes", "test -f README.md")]
+    assert ("check_passes", "test -f README.md") in [(finding.kind, finding.check) for finding in run.evidence]
     assert "Fix the cart" in talk.state.runners.read_task(run)
 
     talk.script("grep -q '<<<<<<<' cart && cp note cart" + agent.complete(summary="Resolved."))

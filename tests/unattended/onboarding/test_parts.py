@@ -54,7 +54,7 @@ def file(tmp_path):
     git(tmp_path, "init", "--quiet")
     source = 'name = "shop"\nprovider = "github"\nrepositories = ["acme/shop"]\npoll = true\ntoken = "gh"\nqueue = "q"'
     runner = f'name = "shop"\nqueues = ["q"]\nprogram = "claude"\nrepository = "{tmp_path}"\ncheck = "mine"  # old'
-    (file := tmp_path / "postroom.toml").write_text(f"[[runner]]\n{runner}\n\n[[source]]\n{source}\n")
+    (file := tmp_path / "postroom.toml").write_text(f"format = 2\n\n[[runner]]\n{runner}\n\n[[source]]\n{source}\n")
     return file
 
 
@@ -179,7 +179,7 @@ def test_settings_with_checks_stay_editable(file):
     assert 'check = "mine"  # old' in file.read_text()
     assert file.read_text().count("[[runner.checks]]") == 3
     document.remove(file, {"runner": ["shop"], "source": ["shop"]})
-    assert tomllib.loads(file.read_text()) == {"runner": [blog], "source": [{"name": "blog"}]}
+    assert tomllib.loads(file.read_text()) == {"format": 2, "runner": [blog], "source": [{"name": "blog"}]}
 
 
 def test_a_runner_that_is_spread_over_the_file_is_never_damaged(file):

@@ -105,7 +105,8 @@ def test_without_the_right_to_write_issues_the_task_comes_as_a_todo(github, scri
     code, said = user.run(github, "rehearse", "--yes", token="bot")
     assert code == 1
     assert re.search(r"issue: skipped: the token may not create a label[^!]* permission to write Issues", said), said
-    assert passed(said) == ["pull request", "failed status", "clean-up"], said
+    assert passed(said) == ["pull request", "clean-up"], said
+    assert "failed status: skipped: the token may not set a commit status" in said
     assert_is_clean(github, user)
 
 

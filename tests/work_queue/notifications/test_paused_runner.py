@@ -21,7 +21,8 @@ async def test_a_pause_is_notified_once_for_each_cause(post, rig, topic):
         return [each["message"] for each in await deliver(post, topic)]
 
     slow_retry = "echo x > $RIG/token; while test -e $RIG/token; do sleep 0.05; done"
-    await rig.configure(setup=f"mkdir $RIG/tried || ({slow_retry}); echo registry is down; false", more=notify)
+    setup = f"mkdir $RIG/tried || ({slow_retry}); echo registry is down; false"
+    await rig.configure(setup=setup, reuse_workspace=False, more=notify)
     todo, _ = await rig.finish()
     [first] = await messages()
     assert first.startswith("fixer is paused")

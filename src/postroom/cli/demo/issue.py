@@ -68,4 +68,6 @@ def _describe_pull_request(result: Any, run: Any) -> str:
     unused = {"lease_id": "", "started_at": 0, "ended_at": 0}
     block = evidence.block([TypeAdapter(Run).validate_python(run | unused)], commit=run["commit"][:7], base="main")
     block = re.sub(r"<!--.*-->\n*", "", block).partition("<details>")[0].strip()
-    return textwrap.indent("\n\n".join([result["title"], result["summary"], block]), "    ")
+    text = "\n\n".join([result["title"], result["summary"], block])
+    lines = [textwrap.fill(line, 80, initial_indent="    ", subsequent_indent="    ") for line in text.splitlines()]
+    return "\n".join(lines)
