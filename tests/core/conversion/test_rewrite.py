@@ -133,3 +133,10 @@ def test_a_new_file_has_its_format(tmp_path):
     file = tmp_path / "new.toml"
     document.store(file, {"runner": {"name": "new"}})
     assert file.read_text() == 'format = 2\n\n[[runner]]\nname = "new"\n\n'
+
+
+def test_an_added_line_separates_no_comment_from_its_table(tmp_path):
+    file = tmp_path / "postroom.toml"
+    file.write_text('[[runner]]\nname = "shop"  # mine\n\n# for the tests\n[runner.environment]\nMODE = "test"\n')
+    rewrite(file, tmp_path)
+    assert "# mine\ncheck_merge = false\n\n# for the tests\n[runner.environment]" in file.read_text()

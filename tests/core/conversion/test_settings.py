@@ -51,7 +51,7 @@ def test_a_current_file_gains_nothing(tmp_path):
 def test_checks_cannot_be_told_to_run_in_place_or_without_evidence(mark, tmp_path):
     conversion = convert(tomllib.loads(f"{mark}{RUNNER}clean_check = false\nevidence = true\n"), tmp_path)
     assert conversion.values["runner"][0].keys().isdisjoint({"clean_check", "evidence"})
-    assert conversion.notes == ["runner shop: clean_check can no longer be turned off"]
+    assert conversion.notes[0].startswith("runner shop: checks now run in a clean checkout")
 
 
 @pytest.mark.parametrize(

@@ -312,7 +312,7 @@ def test_a_killed_checker_asks_the_person_and_leaves_no_test_running(team, gate)
     assert "the checker of ann has died" in ann.finish().text
     assert team.show(id)["blocked"] == "answer"
     status = team.run("status")
-    assert "the checker of ann has died: it gets no todos" in status
+    assert "the checker of ann has died: it is not woken for todos" in status
     assert "start it again with the same command" in status
     wait_until(lambda: has_ended(gate.runs[0]))
 

@@ -72,5 +72,9 @@ def _apply(table: Any, old: Table, new: Table) -> None:
         if isinstance(table.get(key), AoT) and len(value) == len(old[key]):
             for entry, old_entry, new_entry in zip(table[key], old[key], value, strict=True):
                 _apply(entry, old_entry, new_entry)
+        elif key not in old and "name" in old and not isinstance(value, dict | list):
+            # The library would add the line below the comments that introduce the next table.
+            name = table.item("name").trivia
+            name.trail = name.trail.removesuffix("\n") + "\n" + tomlkit.dumps({key: value})
         else:
             table[key] = inline(value)

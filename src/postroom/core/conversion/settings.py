@@ -15,7 +15,8 @@ FORMAT = 2
 KEPT_FOR_RUNNERS = {"check_merge": False}
 KEPT_FOR_SOURCES = {"respond_to": "none", "push_to_pull_requests": False, "review_pull_requests": False}
 """Earlier defaults that are written out, because the current ones would push or comment where nothing did before."""
-REMOVED_FROM_RUNNERS = ("clean_check", "evidence")
+CLEAN_CHECK = "checks now run in a clean checkout; make ignored files that they need in `setup`, or name them in `copy`"
+LIMITS = ("at_once", "daily_budget_usd", "issue_budget_usd")
 DROPPED = {
     "open": "callers need a token, such as the one in the data folder's admin-token",
     "host": "the daemon listens on 127.0.0.1",
@@ -33,9 +34,10 @@ def convert(values: Table, folder: Path) -> Conversion:
     if conversion.values["format"] != FORMAT:
         raise ValueError(f"format: this release reads format = {FORMAT}; was the file written by a newer one?")
     for runner in list_tables(conversion.values, "runner"):
-        for key in REMOVED_FROM_RUNNERS:
-            if runner.pop(key, True) is False:
-                conversion.notes.append(f"runner {runner.get('name')}: {key} can no longer be turned off")
+        was_clean = runner.pop("clean_check", "format" in values)
+        runner.pop("evidence", None)
+        if not was_clean:
+            conversion.notes.append(f"runner {runner.get('name')}: {CLEAN_CHECK}")
     if "format" not in values:
         _convert_top_level(conversion)
         _convert_post(conversion)
@@ -48,6 +50,9 @@ def _convert_top_level(conversion: Conversion) -> None:
     for key, consequence in DROPPED.items():
         if values.pop(key, None):
             conversion.notes.append(f"{key} is gone: {consequence}")
+
+    if values.get("runner") and (unset := [key for key in LIMITS if key not in values]):
+        conversion.notes.append(f"{', '.join(unset)}: a limit now applies by default, which `postroom config` shows")
 
     url, _, query = str(values.get("database")).partition("?")
     parameters = query.split("&")

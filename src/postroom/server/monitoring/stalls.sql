@@ -46,7 +46,7 @@ where endpoint_id is not null and status = 'is idle' and status_since < {now} - 
   and {holders.awaits} is null
 union all
 select agent, 'the checker of ' || agent || ' has died',
-       'it gets no todos until it is started again' || coalesce('. The checker''s last problem: ' || problem, ''), seen_at,
+       'it is not woken for todos until it is started again' || coalesce('. The checker''s last problem: ' || problem, ''), seen_at,
        'quit ' || agent || ', and start it again with the same command', 'quit ' || agent || ', and then: '
 from {checks.current}
 where is_dead
