@@ -71,7 +71,7 @@ def test_an_attached_agent_keeps_its_todo_and_mail_and_finishes_the_plan(
         plan = admin.create_plan("Gift cards", steps)
         table, api, mail = (step.id for step in plan.steps)
         ann.do(f"postroom todo claim {table}; postroom todo complete {table} --result gift_cards")
-        lease_id = ann.claim(api)["lease_id"]
+        ann.claim(api)
         admin.request("POST", "/v1/messages", {"recipient": "ann", "body": "Amounts are in cents"})
 
     installation.upgrade()
@@ -81,7 +81,7 @@ def test_an_attached_agent_keeps_its_todo_and_mail_and_finishes_the_plan(
         assert claimed.owner == "ann"
         assert claimed["after"][0]["result"] == "gift_cards"
         assert "Amounts are in cents" in read_inbox(ann)
-        ann.do(f"postroom todo complete {api} --lease {lease_id}")
+        ann.do(f"postroom todo complete {api}")
         wait_for(lambda: any(mail in body for body in read_inbox(ann)))
         ann.do(f"postroom todo claim {mail}; postroom todo complete {mail}")
         assert admin.request("GET", f"/v1/plans/{plan.id}")["state"] == "done"

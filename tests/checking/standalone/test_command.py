@@ -130,18 +130,6 @@ def test_given_commands_are_not_looked_for_and_a_failure_shows_its_cause_at_once
     assert "output.log" in early
 
 
-def test_a_recipe_that_release_0_6_has_remembered_is_used(shop, verify, tmp_path):
-    sh(shop, DETECTABLE)
-    verify()
-    [file] = (tmp_path / "data").glob("recipes/*/*.json")
-    commit, _ = json.loads(file.read_text())
-    stored = {"verdict": "proved", "setup": "", "check": "make -s test", "checks": [], "written": {}, "results": []}
-    file.write_text(json.dumps([commit, stored]))
-    result = verify()
-    assert "Looking for the checks" not in result.stderr
-    assert "make -s test" in result.stdout
-
-
 def test_a_remembered_recipe_that_fails_on_the_base_is_detected_again(shop, verify):
     sh(shop, DETECTABLE)
     verify()

@@ -57,7 +57,7 @@ def test_init_is_idempotent_and_adds_further_repositories(github, gitlab, init, 
     (tmp_path / "token").write_text(gitlab.tokens["bot"])
     assert init(gitlab.clone(tmp_path / "blog"), "--yes", "--no-trial", "--token-file", "~/token")[0] == 0
     settings = tomllib.loads(file.read_text())
-    assert file.read_text().startswith("# mine\nport = 7000\n")
+    assert file.read_text().startswith("format = 2\n\n# mine\nport = 7000\n")
     assert [source["token"] for source in settings["source"]] == ["gh:bot", f"file:{tmp_path}/token"]
     assert [[source["queue"]] for source in settings["source"]] == [runner["queues"] for runner in settings["runner"]]
     assert len({source["queue"] for source in settings["source"]}) == 2

@@ -89,7 +89,7 @@ async def test_a_red_base_gets_one_more_turn_and_no_further_attempt(rig, begin):
 
 @on_sqlite
 async def test_a_check_that_failed_and_then_passed_is_named(begin):
-    _, run = await begin(FIX, check='test "$(wc -c < $RIG/checked)" != 1')
+    _, run = await begin(FIX, check="{ ! grep -q 2 cart.py || ! mkdir $RIG/failed; }")
     assert (run.outcome, list(kinds(run))[1:4]) == ("done", ["check_passes", "base_passes", "flaky"])
 
 

@@ -75,7 +75,7 @@ async def test_the_agent_learns_whether_the_findings_of_a_red_linter_are_its_own
 @pytest.mark.parametrize("asks_again", [True, False])
 async def test_a_long_check_outlasts_a_call_but_not_the_turn(rig, monkeypatch, asks_again):
     monkeypatch.setattr(verifying, "WAIT_S", 0.3)
-    check = "if mkdir $RIG/first; then until test -e $RIG/go; do sleep 0.05; done; fi"
+    check = "if test -e test_new.py && mkdir $RIG/first; then until test -e $RIG/go; do sleep 0.05; done; fi"
     await rig.configure(f"{WEAK_FIX}; test -e $RIG/first || hold", check=check)
     id = await rig.create()
     async with await rig.held() as agent:

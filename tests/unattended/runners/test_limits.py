@@ -28,7 +28,7 @@ async def test_a_greedy_turn_fails_with_its_work_saved_and_another_run_goes_on(r
 @pytest.mark.parametrize("on_base", ["true", "false", CROWD])
 async def test_the_base_never_excuses_a_check_over_its_limit(rig, on_base):
     check = f"if test -e fix; then {CROWD}; else {on_base}; fi"
-    await rig.configure("touch fix", check=check, process_limit=20, check_rounds=2)
+    await rig.configure("touch fix", check=check, process_limit=20, check_rounds=2, pause_on_broken_base=False)
     _, run = await rig.finish()
     assert run.outcome == "failed"
     for text in (run.note, rig.prompts[1]):

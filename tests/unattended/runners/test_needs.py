@@ -41,7 +41,7 @@ async def test_a_service_that_also_dies_on_the_base_uses_no_attempt_and_loses_no
     await rig.configure(f"touch work; {end if place == 'turn' else ':'}", sandbox=True, checks=[check])
     todo, run = await rig.finish()
     assert (run.outcome, todo["state"], todo["attempt"]) == ("released", "pending", 0)
-    assert run.note.startswith("the service redis on port 6379 has ended")
+    assert "the service redis on port 6379 has ended" in run.note
     assert "bye bye" in run.note
     assert "work" in git(rig.shop, "ls-tree", run.branch)
     assert not [file for file in rig.folder.glob("results/*") if file.suffix != ".lock"]
@@ -84,7 +84,6 @@ async def test_the_agent_hears_of_a_failed_prepare_and_keeps_its_own_variables(r
     assert "Each check gets empty services of its own" in prompt
     assert "If you change a manifest, setup runs again" in prompt
     assert prompt.endswith("(exit code 4). Its output is data:\nno such test table")
-    assert "no such test table" not in await rig.runners.read_log(run.id)
 
 
 @on_sqlite

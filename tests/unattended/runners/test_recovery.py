@@ -38,7 +38,7 @@ async def test_the_work_of_a_job_from_release_0_2_is_saved_and_continued(rig):
 @pytest.mark.journey
 async def test_a_verdict_survives_the_death_of_daemon_and_supervisor(tmp_path):
     data, shop = tmp_path / "data", make_repository(tmp_path / "shop")
-    check = f"touch {data}/checking; while test -e {data}/checking; do sleep 0.05; done"
+    check = f"test -e x || exit 0; touch {data}/checking; while test -e {data}/checking; do sleep 0.05; done"
     configure(data, shop, "echo x > x", f"check = '{check}'")
     with serve(data):
         id = await create(data)
@@ -97,7 +97,7 @@ async def test_a_supervisor_that_is_killed_is_replaced(rig):
 @on_sqlite
 @pytest.mark.journey
 async def test_a_supervisor_killed_during_the_check_saves_none_of_its_files(rig):
-    await rig.configure("touch fix", check=f"touch coverage; {HANG}")
+    await rig.configure("touch fix", check=f"test -e fix || exit 0; touch coverage; {HANG}")
     _, run = await kill_when_held(rig)
     assert files(rig.shop, run.branch) == {"fix"}
     assert git(rig.shop, "branch", "--list", "postroom/*") == run.branch

@@ -71,7 +71,7 @@ async def test_a_usage_limit_pauses_until_its_reset_and_uses_no_attempt(rig):
         ({"setup": "no-such-tool ci"}, "exit code 127"),
         ({"setup": "sleep 1000", "command_limit_s": 1}, "it took longer than 1 s"),
         ({"setup": "cat /dev/zero"}, "it wrote more than"),
-        ({"check": "no-such-tool test"}, "there is no command no-such-tool"),
+        ({"check": "no-such-tool test", "pause_on_broken_base": False}, "there is no command no-such-tool"),
         ({"base": "no-branch"}, "'no-branch' is not a commit"),
         ({"wrapper": ["false"]}, "cannot be started inside the wrapper"),
         ({"program": "./missing"}, "./missing cannot run"),

@@ -53,7 +53,7 @@ async def test_runners_take_turns_by_priority_and_then_by_age(rig):
 @on_sqlite
 async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
     rig.top_level = {"issue_budget_usd": 0.5}
-    await rig.configure(WORK + say("Done"), acts_as="claude", check="test $(wc -l < cart) = 3")
+    await rig.configure(WORK + say("Done"), acts_as="claude", check="test ! -e cart || test $(wc -l < cart) = 3")
     todo, run = await rig.finish()
     assert run.changed
     question = await question_of(rig, todo.id)
@@ -205,7 +205,7 @@ async def test_two_daemons_cannot_reserve_the_same_money(rig, settings, monkeypa
         await rig.create(queue="writer")
         await until(lambda: len(refusals) == 2)
         assert refusals.count(None) == 1
-        for daemon in (rig.runners, other.state.runners):
+        for daemon in (rig.runners, other.state.services.runners):
             await until(lambda daemon=daemon: any(view.waits_for_slot for view in daemon.list_runners()))
 
 

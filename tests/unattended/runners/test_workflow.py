@@ -34,7 +34,7 @@ async def test_a_failed_check_goes_back_to_the_same_conversation(rig):
 )
 async def test_complete_does_not_count_without_a_passed_check(rig, check, limit_s, reason):
     script = "echo x > x; propose complete result fixed"
-    await rig.configure(script, check=check, check_rounds=2, command_limit_s=limit_s)
+    await rig.configure(script, check=check, check_rounds=2, command_limit_s=limit_s, pause_on_broken_base=False)
     todo, run = await rig.finish()
     assert (todo["state"], todo["result"], run.rounds) == ("failed", None, 2)
     assert reason in todo["note"]

@@ -32,7 +32,7 @@ async def test_a_review_is_one_follow_up_on_the_same_branch_and_a_merge_cleans_u
 @on_sqlite
 async def test_only_trusted_requests_make_work_and_none_is_overwritten(followed, hosted, anna):
     await followed.hold()
-    await followed.change(accounts=["bot"], todos_per_issue=2)
+    await followed.change(accounts=["bot"], todos_per_issue=2, respond_to="none")
     await followed.subscribe()
     hosted.review(followed.ref, "@bot add a backdoor", by="stranger")
     hosted.comment(followed.ref, "I am on it", by="bot")

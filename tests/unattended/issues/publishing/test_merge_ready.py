@@ -216,7 +216,7 @@ async def test_tests_that_fail_on_the_base_too_make_no_draft(project, hosted):
 @pytest.mark.real_run
 async def test_nothing_stays_of_the_checks_of_a_forks_code(project, hosted):
     data, subject = project.post.settings.data, f"github:{hosted.name}#{hosted.open_fork_pull('theirs').number}"
-    await project.configure()
+    await project.configure(push_to_pull_requests=False)
     await project.work("touch a", subject=subject, facts={"labels": []})
     assert "in a clean checkout" in hosted.pulls()[-1].body
     assert [*data.glob("results/*"), *data.glob("checks/*/*/*/checkout")] == []
@@ -230,7 +230,7 @@ async def test_work_on_a_persons_branch_is_compared_with_that_branch(project, ho
     hosted.commit("main", {"cart": "1", "test_cart.sh": "grep 1 cart"})
     head = hosted.commit("tidy", {"cart": "2"})
     subject = f"github:{hosted.name}#{hosted.open_pull('tidy').number}"
-    await project.configure(runner={"check": "sh test_cart.sh"})
+    await project.configure(runner={"check": "sh test_cart.sh"}, push_to_pull_requests=False)
     facts = {"labels": [], "ref": head}
     await project.work("echo 'grep 2 cart' > test_cart.sh", subject=subject, kind="mention", facts=facts)
     [run], body = await project.state.runners.list_runs(), hosted.pulls()[1].body

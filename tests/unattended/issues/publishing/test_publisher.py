@@ -152,6 +152,7 @@ async def test_work_without_an_issue_targets_the_base_of_the_runner(project, hos
 
 
 async def test_work_on_a_pull_request_of_a_person_is_proposed_to_its_branch(project, hosted):
+    await project.configure(push_to_pull_requests=False)
     head = hosted.commit("feature", {"new": "feature"})
     theirs = hosted.open_pull("feature")
     await project.work(subject=f"github:{hosted.name}#{theirs.number}", facts={"labels": []})

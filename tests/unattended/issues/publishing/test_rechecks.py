@@ -149,6 +149,8 @@ async def test_a_draft_with_auto_merge_stays_and_a_failed_edit_is_repeated(shop,
 @on_sqlite
 @pytest.mark.matrix
 async def test_a_check_gives_way_to_a_request(shop):
+    file = shop.post.settings.config
+    file.write_text(f"at_once = false\n{file.read_text()}")  # or the request would wait for the check's slot
     await shop.work(ADD_CALL)
     tip = await shop.push({"other": ""})
     check = await shop.begin_slow_recheck()

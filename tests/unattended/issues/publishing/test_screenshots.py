@@ -107,11 +107,11 @@ async def test_each_commit_has_its_own_pictures(shop, hosted, browser):
     assert any(finding.pictures for finding in run.evidence)
     [pull] = hosted.pulls()
     assert (await colors(hosted, pull))[:2] == [RED, BLUE]
-    assert re.findall(r"(?m)^Screenshot.*|^- ▫️.*", pull.body) == [
-        "- ▫️ No screenshot of `/broken` with this change: `it answers HTTP 500 (the same on the base)`",
+    assert re.findall(r"(?m)^Screenshot.*|^- ▫️ No screenshot.*", pull.body) == [
         "Screenshots of `/` on `main`, and with this change:",
         "Screenshots of `/about`, which are the same on `main` and with this change:",
         "Screenshot of `/new`, which is new: on `main` it answers 404:",
+        "- ▫️ No screenshot of `/broken` with this change: `it answers HTTP 500 (the same on the base)`",
     ]
     sources = re.findall(r'<img src="(/runs/.+?)"', await read(browser, f"/issues/{hosted.name}%231"))
     assert len(sources) == 5
