@@ -29,6 +29,7 @@ def provide_worktree(clone: Repository, name: str, *, say: Callable[[str], None]
             folder = find_worktree(clone, name)
             worktree = Repository(folder or _usual_folder(clone, name))
             if folder is None:
+                _remove_abandoned(clone, worktree.folder)
                 _add_worktree(clone, name, worktree)
         _restrict_access(worktree.folder, like=clone.folder)
         if (worktree.own_git_dir / _UNFINISHED).exists():
@@ -50,10 +51,41 @@ def provide_worktree(clone: Repository, name: str, *, say: Callable[[str], None]
 def find_worktree(clone: Repository, name: str) -> Path | None:
     """Return an agent's folder. The agent may have switched its branch, and the user may have moved its folder."""
     usual_folder = _usual_folder(clone, name)
+    if _is_abandoned(clone, usual_folder):
+        return None
     if (usual_folder / ".git").is_file() and Repository(usual_folder).git_dir == clone.git_dir:
         return usual_folder
     folder = clone("for-each-ref", "--format=%(worktreepath)", f"refs/heads/{BRANCH_PREFIX}{name}")
     return Path(folder) if folder and os.path.isdir(folder) else None
+
+
+def _is_abandoned(clone: Repository, folder: Path) -> bool:
+    """Return whether a launch was killed before it marked its new worktree. The folder then has no file to lose."""
+    if folder.is_symlink() or not folder.is_dir() or set(os.listdir(folder)) - {".git"}:
+        return False
+    link = folder / ".git"
+    if not link.exists():
+        return True
+    own_git_dir = _find_git_dir(clone, folder)
+    return own_git_dir is not None and not any((own_git_dir / name).exists() for name in ("index", _UNFINISHED))
+
+
+def _remove_abandoned(clone: Repository, folder: Path) -> None:
+    """git may have been killed too, and would then neither use nor remove what it has begun."""
+    if _is_abandoned(clone, folder):
+        own_git_dir = _find_git_dir(clone, folder)
+        delete(folder)
+        if own_git_dir:
+            delete(own_git_dir)
+
+
+def _find_git_dir(clone: Repository, folder: Path) -> Path | None:
+    """Return a worktree's part of the clone's git directory. git writes this reference before anything else."""
+    for reference in clone.git_dir.glob("worktrees/*/gitdir"):
+        target = reference.parent / os.fsdecode(reference.read_bytes()).removesuffix("\n")
+        if target.resolve() == folder.resolve() / ".git":
+            return reference.parent
+    return None
 
 
 def _usual_folder(clone: Repository, name: str) -> Path:
@@ -111,6 +143,7 @@ def _restrict_access(folder: Path, *, like: Path) -> None:
 
 def _copy_environment(clone: Repository, worktree: Repository, say: Callable[[str], None]) -> None:
     if not (worktree.own_git_dir / "index").exists():  # a launch was killed during the checkout
+        (worktree.own_git_dir / "index.lock").unlink(missing_ok=True)
         _check_out(clone, worktree)
     submodules = list(check_out_submodules(clone, worktree))
     installed = list_installed(clone, clone, clone.resolve("HEAD"), inner=_list_ignored_in(clone, submodules))
