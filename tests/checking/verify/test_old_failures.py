@@ -108,10 +108,10 @@ def statuses(report):
 
 
 @pytest.mark.parametrize("options", [["--local"], ["--no-sandbox", "--setup="]], ids=["local", "clean"])
-def test_each_side_runs_once_and_the_base_only_for_the_first_change(shop, options):
+def test_only_the_first_change_pays_for_learning_the_old_failures(shop, options):
     report, runs = shop.verify(shop.branch(FIX), *options)
     assert report["outcome"] == "old_failures"
-    assert runs == [CHANGE, BASE, "cart fix", "cart fix"]
+    assert runs == [CHANGE, BASE, CHANGE, "cart fix", "cart fix"]
     assert [file["path"] for file in report["lines"] if file["run"]] == ["cart.py"]
 
     report, runs = shop.verify(shop.branch(FIX.replace("== 2", "> 1"), name="bob"), *options, TMUX_PANE="%7")
@@ -267,3 +267,32 @@ def test_two_checks_that_need_the_base_at_once_wait_for_one_run(shop):
 def test_an_old_failure_beside_the_new_test_is_not_repeated_either(shop):
     _, runs = shop.verify(shop.branch(FIX.replace("test_cart.py", "test_a_mail.py")))
     assert runs[2:] == ["mail sender fix", "mail sender fix"]
+
+
+@pytest.mark.parametrize("option", ["", "-x"])
+@pytest.mark.parametrize("has_old_failure", [False, True])
+def test_a_command_does_not_go_on_after_a_new_failure(shop, has_old_failure, option):
+    if not has_old_failure:
+        (shop.folder / "server").touch()
+    check = f'{PYTEST} {option} && cat cart.py >> "$OUTSIDE/deployed"'
+    for name in ("ann", "bob"):  # the second check knows the base's result
+        report, _ = shop.verify(shop.branch(BREAK_TAX, name=name), check=check)
+        assert report["outcome"] == "failed"
+    assert "return 8" not in (shop.folder / "deployed").read_text()
+
+
+@pytest.mark.parametrize(("slow_runs", "outcome"), [(3, "passed"), (99, "failed")])
+def test_a_failure_about_time_is_repeated_more_often_and_named_as_flaky(shop, slow_runs, outcome):
+    (shop.folder / "server").touch()
+    test = f"""
+import os
+def test_speed():
+    with open(os.environ["OUTSIDE"] + "/load", "a") as load:
+        load.write("x")
+        seconds = 0.9 if load.tell() <= {slow_runs} else 0.1
+    assert seconds < 0.5
+"""
+    (shop.folder / "test_speed.py").write_text(test)
+    report, _ = shop.verify(shop.branch("cp ../test_speed.py ."))
+    assert report["outcome"] == outcome
+    assert statuses(report)["test_speed"] == ("flaky" if outcome == "passed" else "fails")

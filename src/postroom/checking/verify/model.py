@@ -70,6 +70,10 @@ class CheckResult:
     """Whether the report comes from the records of watched test runners."""
     is_runner_alone: bool = False
     """Whether only failed tests or one linter have caused the exit code, and all the rest of the command has run."""
+    failure_names: list[str] = field(default_factory=list)
+    """The failed tests, as the hooks name them."""
+    was_stopped: bool = False
+    """Whether a watched runner has exited with its failure, since that was not known to be an old one."""
     diagnostics: list[Diagnostic] | None = None
     """The findings of a linter that has failed, if its output can be compared."""
     earlier_failure: str | None = None

@@ -13,7 +13,7 @@ from postroom.core.files import warn_on_error, write_atomically
 from postroom.core.fingerprint import digest as digest
 from postroom.git.files import take_turn
 
-FORMAT = 2
+FORMAT = 3
 """A part of each key, so that no process reads a result with other fields than it knows."""
 KEEP_PASS_S = 14 * 86_400
 KEEP_FAILURE_S = 3600

@@ -75,6 +75,8 @@ class Run:
     """The files that end with a new comment."""
     keeps_exit_code: bool = False
     """Whether failed tests make their runner fail, so that the command may try them again."""
+    number: int = 0
+    """Tells the repeats of one run apart."""
 
     @property
     def is_whole_repeat(self) -> bool:

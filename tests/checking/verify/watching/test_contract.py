@@ -59,6 +59,17 @@ def test_a_command_can_go_on_after_failed_tests_and_still_fails(project, sample)
 
 
 @samples()
+def test_a_command_goes_on_only_after_the_failures_that_are_old(project, sample):
+    command = f"{sample.command} && mkdir went-on"
+    first = project.run(command, keeps_going=True, old_failures=["another test"])
+    assert first.was_stopped
+    assert not (project.root / "went-on").exists()
+    second = project.run(command, keeps_going=True, old_failures=first.failure_names)
+    assert second.is_runner_alone
+    assert (project.root / "went-on").exists()
+
+
+@samples()
 def test_the_same_command_runs_only_the_selected_file(project, sample):
     result = project.run(f"{sample.command} && false", test_files=[sample.tax])
     assert outcomes(result) == {(sample.tax, sample.names[3]): "passed"}

@@ -59,7 +59,9 @@ class Probes:
         self._random = Random(digest(steps.commit, essence_of(check)))
         if check.prepare:  # its failure, such as that of a migration, would say nothing about the tests
             recipe = recipe.with_check(replace(check, prepare=f"({check.prepare}\n) >/dev/null 2>&1 || true"))
-        self._verifier = steps.verifier(recipe).past_failed_tests({check.name: base})
+        self._verifier = steps.verifier(recipe).past_old_failures(
+            [check.name] if base.has_failed_tests else [], {check.name: base}
+        )
         self._tests_installed_copy = False
         """Whether broken sources have been seen to reach the check only through a new setup."""
         self.has_recorded_failure = False

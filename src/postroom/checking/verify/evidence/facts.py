@@ -50,8 +50,6 @@ class Facts:
     has_fix: bool
     is_kept_apart: bool = False
     """Whether the checks share no process, port or file with other commands."""
-    has_gone_on: bool = True
-    """Whether the results are those of commands that have gone on after failed tests."""
     doubt: Doubt = None
     sources: Sequence[Source] = ()
     """The files whose lines are accounted for, without any measurement."""

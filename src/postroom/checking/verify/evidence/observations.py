@@ -31,7 +31,7 @@ class Observations:
             results = dict(facts.head.results)
             for name, result in finished.results.items():
                 results[name] = flaky.after_repeat(self.head.results[name], result)
-            facts = replace(facts, head=replace(facts.head, results=results), has_gone_on=False)
+            facts = replace(facts, head=replace(facts.head, results=results))
         return Observations(facts, [*self.history, finished])
 
     @cached_property

@@ -16,7 +16,7 @@ from postroom.checking.verify.testing.commands import OUTPUT_AS_REPORT, file_arg
 from postroom.checking.verify.testing.model import BadReport, Case, SuiteReport
 from postroom.checking.verify.testing.paths import Paths
 from postroom.checking.verify.testing.report_files import ConventionalReports
-from postroom.checking.verify.watching.records import Recording, read_records, read_used_files
+from postroom.checking.verify.watching.records import Recording, read_failures, read_records, read_used_files
 from postroom.checking.verify.watching.servers import OtherServers
 from postroom.checking.verify.watching.stamps import void_stamps
 from postroom.checking.verify.watching.watch import REPORT_FILE, Sample, Watch, WatchRequest, open_watch
@@ -38,6 +38,7 @@ class CheckCommand:
         tracked: Collection[str],
         test_files: Sequence[str] = (),
         keeps_going: bool = False,
+        old_failures: Collection[str] | None = None,
         instrument: Instrument | None = None,
         sample: Sample | None = None,
         keeps_exit_code: bool = False,
@@ -56,6 +57,7 @@ class CheckCommand:
         self._request = WatchRequest(
             select=() if uses_only else test_files,
             keeps_going=keeps_going,
+            old_failures=old_failures,
             measure=instrument.sources if instrument else (),
             only_measures=bool(instrument and instrument.only_measures),
             notes_reads=bool(instrument and instrument.notes_reads),
@@ -119,7 +121,7 @@ class CheckCommand:
         elif reports.has_conventional(self._script):
             result = self._with_report_files(result, conventional.list_written())
             result = replace(result, is_runner_alone=reports.only_runs_java_tests(self._script, folder))
-        result = self._with_records(result, watch)
+        result = self._with_failure_names(self._with_records(result, watch), read_failures(watch.folder))
         if result.report:
             report = result.report
             report = report._replace(cases=self._sanitize(report.cases), unloaded=self._sanitize(report.unloaded))
@@ -174,6 +176,12 @@ class CheckCommand:
         snapshots = read_used_files(watch.folder, "snapshots", self._paths) - _files_of(recording.report)
         result = replace(result, unfinished=list(recording.unfinished), snapshots=sorted(snapshots))
         return replace(result, report=recording.report, report_problem="", is_watched=True, listed=recording.listed)
+
+    def _with_failure_names(self, result: CheckResult, names: list[str]) -> CheckResult:
+        old = self._request.old_failures
+        has_gone_on = self._request.keeps_going and (old is None or set(names).issubset(old))
+        was_stopped = bool(names) and result.has_failed_tests and not (has_gone_on or self._request.is_narrowed)
+        return replace(result, failure_names=names, was_stopped=was_stopped)
 
     def _restore_exit_code(self, result: CheckResult, recording: Recording) -> CheckResult:
         """Let a result fail where the hooks have made a runner exit with 0."""

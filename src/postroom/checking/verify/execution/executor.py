@@ -6,6 +6,7 @@ import shutil
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
+from typing import Self
 
 from postroom.checking.verify.execution import flaky
 from postroom.checking.verify.execution.check_command import CheckCommand
@@ -47,6 +48,8 @@ class RecipeExecutor:
     """For the checks that list the tests which they do not run."""
     keeps_going: Collection[str] = ()
     """The checks whose commands go on after failed tests. See `Verifier.past_failed_tests`."""
+    old_failures: Mapping[str, Collection[str]] = field(default_factory=dict)
+    """For some checks, the only failed tests after which the command may go on."""
     keeps_exit_code: bool = False
     """Whether the command's own exit code decides, even if only some test files run."""
     check_limit_s: int | None = None
@@ -56,6 +59,12 @@ class RecipeExecutor:
     servers: OtherServers | None = None
     """Only where the checks share their ports with the user's other checkouts."""
 
+    def past_old_failures(self, checks: Iterable[str], on_base: Mapping[str, CheckResult]) -> Self:
+        """Return an executor in which these checks go on after the tests that fail on the base, and after no others."""
+        old_failures = {name: on_base[name].failure_names if name in on_base else [] for name in checks}
+        keeps_going = [name for name, failures in old_failures.items() if failures]
+        return replace(self, keeps_going=keeps_going, old_failures=old_failures)
+
     def run_to_end(
         self,
         commit: str,
@@ -64,12 +73,16 @@ class RecipeExecutor:
         only: Selection | None = None,
         keep_edits: bool = False,
         confirms: bool = True,
+        on_base: Mapping[str, CheckResult] | None = None,
     ) -> Verification:
-        """Like `run`, but failed tests stop no command, so that one run shows whether anything else is wrong.
+        """Like `run`, but old failures stop no command, so that one run shows whether anything else is wrong.
 
+        `on_base` says which failures are old. Without it, the commit is a base itself, and all are.
         If the hooks may have caused a failure, a second run without their interference decides.
         """
         going_on = replace(self, keeps_going=list(self._select(only)))
+        if on_base is not None:
+            going_on = self.past_old_failures(self._select(only), on_base)
         first = going_on.run(commit, name=name, only=only, keep_edits=keep_edits, confirms=confirms)
         doubtful = [check for check, result in first.results.items() if choose_repeat(result) is Repeat.WHOLE_CHECK]
         if not doubtful:
@@ -156,6 +169,7 @@ class RecipeExecutor:
             tracked=self.workspace.tracked,
             test_files=files,
             keeps_going=check.name in self.keeps_going,
+            old_failures=self.old_failures.get(check.name),
             instrument=self.instruments.get(check.name),
             sample=self.samples.get(check.name),
             keeps_exit_code=self.keeps_exit_code,

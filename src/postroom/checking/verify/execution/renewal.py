@@ -37,8 +37,8 @@ def _list_worse(stored: CheckResult, on_change: CheckResult) -> set[TestId] | No
     """Return the tests that passed on the base, and do not on the change. Return None if it fails outside its tests."""
     before = _count_passes(stored)
     now = _count_passes(on_change)
-    if on_change.has_passed or on_change.is_runner_alone:  # only a file's count is sure, since names may be random
-        files = _count_by_file(before) - _count_by_file(now)
+    if on_change.has_passed or on_change.is_runner_alone or on_change.was_stopped:
+        files = _count_by_file(before) - _count_by_file(now)  # only a file's count is sure, since names may be random
         files.update(file for file, _, _ in count_failures(on_change))
         return {(file, function) for file, function in before - now if file in files}
     unloaded = {case.file for case in on_change.report.unloaded} if on_change.report else set()

@@ -3,15 +3,21 @@
 The same failure on the other side of a comparison is such a second sighting.
 """
 
+import re
 from collections.abc import Collection
 from enum import Enum, auto
 
 from postroom.checking.verify.execution.flaky import count_failures
 from postroom.checking.verify.model import CheckResult
+from postroom.checking.verify.testing.signatures import signature
 from postroom.checking.verify.watching.watch import PREFIX, REPORT_FILE
 
 MAX_REPEATED_FILES = 10
 """More failing files than these are no accident, so the others are not run again."""
+REPEATS_UNDER_LOAD = 3
+_ABOUT_TIME = re.compile(
+    r"(?i)timed? ?out|deadline|elapsed|toBeLessThan|\d\.\d+\)? (?:not )?(?:[<>]|(?:to be )?(?:less|greater))"
+)
 
 
 class Repeat(Enum):
@@ -43,6 +49,12 @@ def has_failed_again(first: CheckResult, again: CheckResult, files: Collection[s
     """Return whether a repeat of some test files has failed in each of the cases that failed there at first."""
     expected = {case for case in _list_failed_cases(first) if case[0] in files}
     return not again.has_passed and expected <= _list_failed_cases(again)
+
+
+def may_depend_on_load(result: CheckResult) -> bool:
+    """Return whether a test has failed with a timeout, or with a bound on a fraction, as on a duration."""
+    cases = result.report.cases if result.report else []
+    return any(_ABOUT_TIME.search(signature(case.message)) for case in cases if case.outcome in ("failed", "error"))
 
 
 def _list_failed_cases(result: CheckResult) -> set[tuple[str, str, str]]:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cache, cached_property
+from functools import cache, cached_property, partial
 from itertools import takewhile
 
 from postroom.checking.verify.environment.check_workspace import HOME, CheckWorkspace
@@ -44,7 +44,7 @@ class Verifier(RecipeExecutor):
         linters. Only a run that goes on can show that nothing else is wrong.
         """
         names = [name for name, result in results.items() if result.is_watched and result.has_failed_tests]
-        return replace(self, keeps_going=names)
+        return replace(self, keeps_going=names, old_failures={})
 
     def in_other_workspace(self, name: str) -> "Verifier":
         """Return a verifier with a clean checkout and a home of its own, which stay warm beside this one's."""
@@ -64,6 +64,7 @@ class Verifier(RecipeExecutor):
         """Check the commit that is to be judged, and perhaps compared with a `base`.
 
         A stored result counts only if it is a pass in a clean checkout, after the same earlier checks.
+        While the base has no result, `other_side` says which failures are old.
         """
         self.current.clear()
         entries = self._read_entries(commit, None)
@@ -88,10 +89,12 @@ class Verifier(RecipeExecutor):
             self.workspace.forget_setup()
         confirms = self.shell.isolation.keeps_apart or not base  # otherwise the plan does, after the base has run
         comparing = replace(self, other_side=self.find_earlier(base) if base else {})
-        now = comparing.run_to_end(commit, only=dict.fromkeys(missing, ()), keep_edits=keep_edits, confirms=confirms)
+        on_base = None if base == commit else {**self.other_side, **comparing.other_side}
+        run = partial(comparing.run_to_end, commit, keep_edits=keep_edits, confirms=confirms, on_base=on_base)
+        now = run(only=dict.fromkeys(missing, ()))
         if missing != names and _list_problems(now) != _list_problems(earlier):  # the other checks may be the cause
             missing = names
-            now = comparing.run_to_end(commit, keep_edits=keep_edits, confirms=confirms)
+            now = run()
         results = dict(now.results)
         for name in results.keys() & entries.keys():
             results[name] = flaky.after(earlier.results[name], results[name])
@@ -123,7 +126,8 @@ class Verifier(RecipeExecutor):
         for check, result in first.failures.items():
             may_have_stopped = not (result.is_runner_alone or self._select(only)[check])  # the repeat goes on
             other_side = None if may_have_stopped else self.other_side.get(check)
-            if choose_repeat(result, is_reference=True, other_side=other_side) is not Repeat.NOTHING:
+            repeat = choose_repeat(result, is_reference=True, other_side=other_side)
+            if repeat is not Repeat.NOTHING or (may_have_stopped and result.was_stopped):
                 unconfirmed.append(check)
         if not unconfirmed:
             return first
@@ -136,9 +140,9 @@ class Verifier(RecipeExecutor):
         self.store(commit, verification, only)
         return verification
 
-    def verify_again(self, commit: str, *, name: str, only: Selection) -> Verification:
+    def verify_again(self, commit: str, *, name: str, only: Selection, number: int) -> Verification:
         """Repeat checks whose results may be stored. Each further comparison of that commit gets the same repeat."""
-        key = digest("again", [self.key(commit, check, files) for check, files in only.items()])
+        key = digest("again", number, [self.key(commit, check, files) for check, files in only.items()])
         verification = self.results.get(key) or self.run(commit, name=name, only=only)
         self.results.hold(key, verification)
         return verification
@@ -253,7 +257,8 @@ class Verifier(RecipeExecutor):
                 self.shell.require(needs_of(entry))
         versions = versions_of(Recipe(entries), self.shell.isolation)
         selection = (files, check.only if files else "", self.samples.get(name))
-        mode = (FORMAT, self.workspace.is_clean, name in self.keeps_going, twins.index(name))
+        going_on = self.old_failures.get(name) or name in self.keeps_going
+        mode = (FORMAT, self.workspace.is_clean, going_on, twins.index(name))
         return digest(
             self.git.tree_of(commit), entries, selection, mode, self._conditions, self.workspace.tags, *versions
         )

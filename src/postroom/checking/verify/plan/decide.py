@@ -13,7 +13,14 @@ from postroom.checking.verify.evidence.judgement import judge_check
 from postroom.checking.verify.evidence.observations import Observations
 from postroom.checking.verify.evidence.samples import Sampler
 from postroom.checking.verify.evidence.tally import Tally
-from postroom.checking.verify.execution.repeats import MAX_REPEATED_FILES, Repeat, choose_repeat, has_failed_again
+from postroom.checking.verify.execution.repeats import (
+    MAX_REPEATED_FILES,
+    REPEATS_UNDER_LOAD,
+    Repeat,
+    choose_repeat,
+    has_failed_again,
+    may_depend_on_load,
+)
 from postroom.checking.verify.outcome import Outcome
 from postroom.checking.verify.recipes.recipe import covers
 from postroom.checking.verify.runs import Run, Selection, Tree, find_finished
@@ -35,7 +42,7 @@ def _list_runs(seen: Observations, *, wants_evidence: bool) -> Iterator[Run]:
     yield from _explain_failures(seen)
     for name, result in facts.head.failures.items():
         is_unconfirmed = choose_repeat(result) is Repeat.FAILING_FILES or seen.comparisons[name].with_other_values
-        if is_unconfirmed or not facts.is_kept_apart:
+        if is_unconfirmed or may_depend_on_load(result) or not facts.is_kept_apart:
             yield from _confirm_failure(seen, name)
     if seen.failed:
         yield from _compare_with_base(seen)
@@ -61,12 +68,8 @@ def _explain_failures(seen: Observations) -> Iterator[Run]:
     """
     head = seen.facts.head
     yield _on_whole_base(seen, [*head.failures, *_list_gaps(seen)])
-    if seen.facts.has_gone_on:
-        return
     for name, result in head.failures.items():
-        if result.is_runner_alone:  # nothing has stopped its command
-            continue
-        if result.is_watched and result.has_failed_tests and seen.comparisons[name].has_only_old_failures:
+        if result.was_stopped and not result.is_runner_alone and seen.comparisons[name].has_only_old_failures:
             yield Run(Tree.PAST_OLD_FAILURES, {name: ()})
 
 
@@ -78,11 +81,14 @@ def _list_gaps(seen: Observations) -> list[str]:
 def _confirm_failure(seen: Observations, name: str) -> Iterator[Run]:
     """Before the change is blamed, see its failure again after the base. Another process may have held a port.
 
-    The failing files are enough if the same cases fail again. Otherwise the whole check decides.
+    The failing files are enough if the same cases fail again. Otherwise the whole check decides. A failure that is
+    about time gets more repeats of both kinds, since the machine may have been busy.
     """
     comparison = seen.comparisons[name]
     result = comparison.head.result
-    is_confirmed = any(run.is_whole_repeat and name in run.only for run, _, _ in seen.history)
+    repeats = REPEATS_UNDER_LOAD if may_depend_on_load(result) else 1
+    whole_repeats = sum(run.is_whole_repeat and name in run.only for run, _, _ in seen.history)
+    is_confirmed = whole_repeats >= repeats
     may_be_accident = result.step in ("check", "prepare") and not (result.diagnostics or result.command.was_cut_off)
     if is_confirmed or not may_be_accident or judge_check(comparison).outcome is not Outcome.FAILED:
         return
@@ -92,13 +98,17 @@ def _confirm_failure(seen: Observations, name: str) -> Iterator[Run]:
     files = sorted({test.file for test in failing} - {""})[:MAX_REPEATED_FILES]
     if files and result.is_watched:
         needed: Selection = dict.fromkeys(seen.head.with_prerequisites([name], order), ())
-        narrowed = Run(Tree.AGAIN, {**needed, name: files}, keeps_exit_code=True)
-        yield narrowed
-        again = find_finished(seen.history, narrowed).results.get(name)
-        if again and has_failed_again(result, again, files):
+        for number in range(repeats):
+            narrowed = Run(Tree.AGAIN, {**needed, name: files}, keeps_exit_code=True, number=number)
+            yield narrowed
+            again = find_finished(seen.history, narrowed).results.get(name)
+            if not (again and has_failed_again(result, again, files)):
+                break
+        else:
             return
     checks = order[: order.index(name) + 1]  # an earlier one may be the cause
-    yield Run(Tree.AGAIN, dict.fromkeys(checks, ()), keeps_exit_code=not comparison.old_failures)
+    keeps_exit_code = not comparison.old_failures
+    yield Run(Tree.AGAIN, dict.fromkeys(checks, ()), keeps_exit_code=keeps_exit_code, number=whole_repeats)
 
 
 def _compare_with_base(seen: Observations) -> Iterator[Run]:

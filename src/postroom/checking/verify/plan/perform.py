@@ -122,9 +122,12 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
 
     results = facts.head.results
     if not run.keeps_exit_code:
-        verifier = verifier.past_failed_tests({name: results[name] for name, files in run.only.items() if not files})
+        # A selection of tests usually lets the command go on, but nothing should follow code that was made to crash.
+        whole = [name for name, files in run.only.items() if not files and results[name].has_failed_tests]
+        checks = run.only if run.tree is Tree.CRASHES else whole
+        verifier = verifier.past_old_failures(checks, verifier.find_earlier(facts.changes.base) if checks else {})
     if run.tree is Tree.AGAIN:
-        return verifier.verify_again(commit, name=run.tree, only=run.only).results
+        return verifier.verify_again(commit, name=run.tree, only=run.only, number=run.number).results
     if run.tree in (Tree.COVERAGE, Tree.COVERAGE_OF_FILES):
         [check] = [check for check in facts.recipe.checks if check.name in run.only]
         wanted = list_measurable(facts.sources)
@@ -136,6 +139,8 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
         usual_s = max(results[name].command.duration_s for name in run.only)
         limit_s = hang_limit_s(usual_s, may_build_more=not facts.head.is_clean)
         verifier = replace(verifier, check_limit_s=limit_s)
+    if run.tree is Tree.OLD_TESTS:  # the author is asked about a failure here, so it must not be an accident
+        return verifier.verify_twice(commit, name=run.tree, only=run.only).results
     return verifier.verify(commit, name=run.tree, only=run.only).results
 
 

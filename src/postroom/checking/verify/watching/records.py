@@ -76,6 +76,14 @@ def read_used_files(watch: Path, kind: Literal["snapshots", "migrations"], paths
     return set()
 
 
+def read_failures(watch: Path) -> list[str]:
+    """Return the failed tests, under the names by which the hooks know them again."""
+    with warn_on_error(__name__, "cannot read which tests have failed, so none lets a later command go on"):
+        notes = UntrustedFolder(watch).read("failures", _MAX_LIST_BYTES)
+        return sorted(set(notes.decode(errors="replace").split("\n")) - {""})
+    return []
+
+
 def _read_printed(folder: UntrustedFolder, path: str, paths: Paths) -> Recording | None:
     """Read the output of Go or Cargo. Return None if it has ended before any test was built."""
     content = folder.read(path, MAX_MB * 1024 * 1024).decode(errors="replace")

@@ -35,6 +35,8 @@ class WatchRequest:
     """The only test files to run, if there are any. The runners then exit with 0, and their records decide."""
     keeps_going: bool = False
     """Whether a runner exits with 0 if nothing but tests has failed, so that the rest of the command runs too."""
+    old_failures: Collection[str] | None = None
+    """If given, any other failed test makes its runner fail. The hooks have named these in an earlier run."""
     measure: Sequence[str] = ()
     """The source files whose lines are recorded."""
     only_measures: bool = False
@@ -105,11 +107,14 @@ def _write_request(folder: Path, request: WatchRequest, root: Path) -> None:
         "sample": sample,
         "keeps_exit_code": request.keeps_exit_code,
         "keeps_going": keeps_going,
+        "old_failures": None if request.old_failures is None else list(request.old_failures),
         "measure": [str(root / path) for path in request.measure],
         "only_measures": request.only_measures,
         "notes_reads": selected if request.notes_reads else None,
     }
     (folder / "request.json").write_text(json.dumps(values))
+    if request.old_failures is not None:
+        (folder / "old-failures").write_bytes("".join(f"{name}\n" for name in request.old_failures).encode())
 
     variables = {
         "postroom_watch": str(folder),

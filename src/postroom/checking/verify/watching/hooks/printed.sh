@@ -14,7 +14,8 @@ record_and_exit() {
     { PATH=$others "$@" 2>&1; echo $? >"$record.status"; } | tee "$record.log"
     status=$(cat "$record.status")
     after_run
-    if $postroom_keeps_exit_code; then
+    name_failures <"$record.log" | tee -a "$postroom_watch/failures" >"$record.failures"
+    if $postroom_keeps_exit_code || has_new_failure; then
         printf '\npostroom: end\n' >>"$record.log"
         exit "$status"
     fi
@@ -28,6 +29,18 @@ record_and_exit() {
         exit 0
     fi
     exit "$status"
+}
+
+# Go's failed tests and builds, and Cargo's failed tests. A doctest's name has its line, which may change.
+name_failures() {
+    sed -n -e 's/ (line [0-9]*)//' \
+        -e 's/^--- FAIL: \([^ ]*\).*/\1/p' -e 's/^FAIL[[:space:]]*\([^ ]*\) \[.* failed\]$/\1/p' \
+        -e 's/^test \(.*\) \.\.\. FAILED$/\1/p' -e 's/^---- \(.*\) stdout ----$/\1/p'
+}
+
+has_new_failure() {
+    [ "$status" != 0 ] && [ -e "$postroom_watch/old-failures" ] || return 1
+    [ ! -s "$record.failures" ] || grep -qvxFf "$postroom_watch/old-failures" "$record.failures"
 }
 
 after_run() { :; }

@@ -17,6 +17,7 @@ class Record {
     this.lines = [];
     this.realPaths = new Map();
     this.hasFailedTest = false;
+    this.failures = new Set();
     this.isWhole = false;
     this.hidesFailure = false;
     this.isBroken = false;
@@ -35,6 +36,7 @@ class Record {
     if (!["passed", "skipped", "listed", "unfinished"].includes(outcome)) {
       Object.assign(line, describe(error));
       this.hasFailedTest = true;
+      this.failures.add(JSON.stringify([line.file.replace(`${watch.request().root}/`, ""), name]));
     }
     if (outcome === "passed" && failedAttempt) {
       const { reason, trace } = describe(failedAttempt);
@@ -55,14 +57,20 @@ class Record {
       this.close(); // Mocha throws it again, and Node then ends without its exit event
     });
     if (this.isBroken) return false;
-    this.hidesFailure = Boolean(!select && keepsGoing && isWhole && failsOnlyByTests && this.hasFailedTest);
+    const failsOnlyByOldTests = failsOnlyByTests && this.hasFailedTest && this.mayGoOn();
+    this.hidesFailure = Boolean(!select && keepsGoing && isWhole && failsOnlyByOldTests);
     return this.hidesFailure || this.leavesResultToRecord();
   }
 
   /** A threshold or an empty package must not fail a selection. */
   leavesResultToRecord() {
     const { select, keeps_exit_code: keepsExitCode } = watch.request();
-    return Boolean(select) && !(keepsExitCode && this.hasFailedTest);
+    return Boolean(select) && !(keepsExitCode && this.hasFailedTest) && this.mayGoOn();
+  }
+
+  mayGoOn() {
+    const { old_failures: oldFailures } = watch.request();
+    return !oldFailures || [...this.failures].every((failure) => oldFailures.includes(failure));
   }
 
   /** Returns the result of `action`. If that throws, the runner goes on, and the record gets no end. */
@@ -84,6 +92,8 @@ class Record {
       if (watch.request().select) process.exitCode = this.leavesResultToRecord() ? 0 : process.exitCode || 1;
     }
     watch.attempt(() => this.flush());
+    const failures = [...this.failures].map((failure) => `${failure}\n`);
+    watch.attempt(() => appendFileSync(path.join(watch.FOLDER, "failures"), failures.join("")));
   }
 
   /** Lines wait in memory, since Mocha's tests share this process, and may have mocked the file system. */

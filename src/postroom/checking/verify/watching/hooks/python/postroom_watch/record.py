@@ -51,11 +51,25 @@ class Record:
         os.environ.update(self._variables)
         for event in self._events:
             event["file"] = self._locate(str(event["file"]))
-        hides_failure = self.request.keeps_going and is_whole and fails_only_in_tests
+        failures = self._note_failures()
+        old_failures = self.request.old_failures
+        may_go_on = old_failures is None or failures.issubset(old_failures)
+        hides_failure = self.request.keeps_going and may_go_on and is_whole and fails_only_in_tests
         self._write([*self._events, {"event": "end", "is_whole": is_whole, "hides_failure": hides_failure}])
         if self.request.keeps_exit_code:
             return all(event["outcome"] in ("passed", "skipped") for event in self._events)
-        return hides_failure or self.request.select is not None
+        return hides_failure or (self.request.select is not None and may_go_on)
+
+    def _note_failures(self) -> set[str]:
+        """Name the failed tests in a way that is the same in every checkout."""
+        failures = set()
+        for event in self._events:
+            if event["outcome"] in ("failed", "error", "unloaded"):
+                file = str(event["file"]).rpartition(INSTALLED)[2].replace(f"{self.request.root}/", "", 1)
+                failures.add(json.dumps([file, event["name"]]))
+        with open(os.path.join(WATCH, "failures"), "a", encoding="utf-8") as notes:
+            notes.writelines(f"{failure}\n" for failure in failures)
+        return failures
 
     def _locate(self, file: str) -> str:
         """Return a file's real path, or "" if it is not the project's, as for a test class of the standard library."""

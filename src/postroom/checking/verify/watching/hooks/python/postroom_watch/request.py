@@ -21,6 +21,7 @@ class Request:
         self.root: str = values["root"]
         self.select: list[str] | None = values["select"]
         self.keeps_going: bool = values["keeps_going"]
+        self.old_failures: list[str] | None = values["old_failures"]
         self.measure: list[str] = values["measure"]
         self.only_measures: bool = values["only_measures"]
         self.notes_reads: list[str] = values["notes_reads"] or []
