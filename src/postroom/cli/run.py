@@ -67,7 +67,7 @@ def run(
     worktree: bool = False,
     env: Sequence[str] = (),
     prepare: str | None = None,
-    checks_start: bool = False,  # no option: `team start` sets it for the lead
+    checks_start: bool = True,  # no option: `team start` turns it off for the workers
 ) -> None:
     """Start an agent program that gets todos and messages.
 
@@ -98,6 +98,7 @@ def run(
             env=env,
             prepare=prepare,
             checks_start=checks_start,
+            yes=yes,
             settings=load_settings({}) if check and has_settings() else None,
         )
         executable = os.path.abspath(executable)

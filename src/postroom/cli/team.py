@@ -1,5 +1,6 @@
 """`postroom team`: start a lead and its workers in tmux, bring them back, stop them, and clean up after them."""
 
+import math
 import re
 import shlex
 import sys
@@ -9,12 +10,13 @@ from dataclasses import asdict
 import click
 
 from postroom.cli import background, output
-from postroom.cli.command import Command, Group, WrongUsage
+from postroom.cli.command import Command, Duration, Group, WrongUsage
 from postroom.cli.team_options import GivenOptions, choose_options, refuse_what_cannot_work
 from postroom.core.address import find_daemon
 from postroom.core.console import say
 from postroom.core.version import require_same_daemon
 from postroom.errors import Conflict, Invalid, NotFound, PostroomError, TooLarge
+from postroom.terminal.checker import without_tests
 from postroom.terminal.checker.launch import require_repository
 from postroom.terminal.launching import consent
 from postroom.terminal.launching.agent import find_setup_name, uses_local_daemon
@@ -45,6 +47,7 @@ class _StartCommand(Command):
 @team.command(cls=_StartCommand)
 @click.argument("task", required=False)
 @click.option("--check", metavar="COMMAND", help="Complete a step only if this test command shows no new failure.")
+@click.option("--check-timeout", type=Duration(), help="Time limit for one run of the check, such as 90m.")
 @click.option("--lead", metavar="COMMAND", help="The lead's agent program, with its options.")
 @click.option(
     "--worker",
@@ -74,6 +77,7 @@ class _StartCommand(Command):
 def start(
     task: str | None,
     check: str | None,
+    check_timeout: float | None,
     lead: str | None,
     workers: Sequence[str],
     env: Sequence[str],
@@ -89,7 +93,10 @@ def start(
     _refuse_wrong_task(task)
     if not find_daemon().url.startswith("unix:"):
         raise Invalid("only a daemon on this machine can write to a team's panes", hint="unset POSTROOM_URL")
-    given = GivenOptions(lead=lead, workers=workers, check=check, env=env, prepare=prepare)
+    if check_timeout == 0:
+        raise WrongUsage("--check-timeout must be at least a second")
+    timeout_s = math.ceil(check_timeout) if check_timeout else None
+    given = GivenOptions(lead=lead, workers=workers, check=check, check_timeout_s=timeout_s, env=env, prepare=prepare)
     may_ask = sys.stdin.isatty() and not yes
     earlier = find_team(clone.main_folder)
     options = choose_options(given, earlier.options if earlier else None, clone, may_ask=may_ask)
@@ -98,6 +105,7 @@ def start(
         _explain_without_tmux(options)
     programs = {find_setup_name(command[0]) for command in options.commands}
     consent.obtain_for_team(programs.pop() if len(programs) == 1 else None, yes=yes)
+    without_tests.ask_once(clone, yes=yes)
     if uses_local_daemon() and (daemon_report := background.start()):
         say(daemon_report)
     require_same_daemon()

@@ -33,6 +33,7 @@ class GivenOptions:
     lead: str | None
     workers: Sequence[str]
     check: str | None
+    check_timeout_s: int | None = None
     env: Sequence[str]
     prepare: str | None
 
@@ -48,7 +49,12 @@ def choose_options(
     if earlier is None:
         check = _ask_for_check(clone, may_ask=may_ask) if given.check is None else given.check
         return TeamOptions(
-            commands=commands, check=check, env=list(given.env), prepare=given.prepare, directory=directory
+            commands=commands,
+            check=check,
+            env=list(given.env),
+            prepare=given.prepare,
+            directory=directory,
+            check_timeout_s=given.check_timeout_s,
         )
     return TeamOptions(
         commands=commands,
@@ -56,6 +62,7 @@ def choose_options(
         env=list(given.env) or earlier.env,
         prepare=earlier.prepare if given.prepare is None else given.prepare,
         directory=directory,
+        check_timeout_s=given.check_timeout_s or earlier.check_timeout_s,
     )
 
 

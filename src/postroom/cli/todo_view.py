@@ -100,6 +100,9 @@ def show_todo(todo: Todo, work: dict[str, Any] | None = None) -> None:
         folder = f" in {output.clean(attempt['directory'])}" if attempt.get("directory") else ""
         blocks.append(f"  {attempt['outcome']} with {attempt['owner']}{folder}, {ago(attempt['ended_at'])}")
         blocks += [output.indent(attempt["note"])] if attempt["note"] else []
+    for rejection in todo.get("rejections", ()):
+        blocks.append(f"  sent back to {rejection['agent']}, {ago(rejection['rejected_at'])}")
+        blocks.append(output.indent(rejection["reason"]))
     for each in todo["questions"]:
         verb = "proposed a plan" if each.get("kind") == "plan" else "asked"
         blocks += [f"  {each['asked_by']} {verb}, {ago(each['asked_at'])}", output.indent(each["question"])]

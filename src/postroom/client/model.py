@@ -61,6 +61,14 @@ class Attempt(Record):
     ended_time: datetime
 
 
+class Rejection(Record):
+    """A completion that a check has sent back."""
+
+    agent: str
+    reason: str
+    rejected_time: datetime
+
+
 class Question(Record):
     """A question that blocked a todo, with its answer once there is one."""
 
@@ -189,6 +197,8 @@ class Todo(Record):
     max_attempts: int
     attempts: list[Attempt]
     """The last 50 unfinished attempts, oldest first."""
+    rejections: list[Rejection]
+    """Each time that the work was sent back, oldest first."""
     questions: list[Question]
     owner: str | None
     """The agent that claimed the todo last."""

@@ -10,13 +10,16 @@ Kind = Literal["start", "completion", "verify"]
 """Record the files at a claim, judge a proposed completion, or report on the files for the `verify` tool."""
 MARKER = "POSTROOM_CHECKER"
 """The variable in which the processes of a check have their checker's id."""
-Activity = Literal["running", "behind_agent", "behind_local", "behind_other", "behind_limit", "paused"]
+Activity = Literal[
+    "running", "behind_agent", "behind_local", "behind_other", "behind_limit", "behind_question", "paused"
+]
 _ACTIVITIES: dict[Activity, str] = {
     "running": "runs ({estimate})",
     "behind_agent": "waits for {holder}'s check ({estimate})",
     "behind_local": "waits for a `postroom verify --local` ({estimate})",
     "behind_other": "waits for another check of this repository ({estimate})",
     "behind_limit": "waits, since the machine runs as many checks as it may ({estimate})",
+    "behind_question": "has no verdict, and is repeated once you have answered the todo {cause}",
     "paused": "has no verdict, and is repeated after pauses ({estimate}): {cause}",
 }
 
@@ -131,6 +134,8 @@ class Duties:
     """How many turns the agent has begun, if they are checked."""
     is_in_turn: bool
     holds_todo: bool
+    has_problem: bool = False
+    """Its report that the command gives no verdict still stands."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -101,6 +101,8 @@ class Work(Checkout):
     """The warnings that the check of a later step cannot clear, such as that earlier work was dropped."""
     dropped: list[str] = field(default_factory=list)
     """The ids of the earlier steps whose work the agent has merged, and then removed entirely on purpose."""
+    test_reasons: dict[str, str] = field(default_factory=dict)
+    """Why tests were removed, skipped or changed, so that later steps are not asked about them again."""
     run_id: str | None = None
     """The run that has done the work, if a runner has done it."""
     has_foreign_code: bool = False
@@ -137,6 +139,8 @@ class Work(Checkout):
         """A check that has not worked must not look like an agent without one."""
         if self.verdict == "unchecked" and self.check:
             return "could not be checked"
+        if self.verdict == "failed" and self.run_id:  # the run has ended with a draft pull request
+            return "fails its check"
         return LABELS[self.verdict]
 
     @property

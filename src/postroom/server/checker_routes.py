@@ -43,7 +43,7 @@ async def _checkers(id: Id, request: Request, caller: Caller, caller_version: Ca
     """
     checkers = services_of(request).find(Checkers)
     if mismatch := find_mismatch(caller_version, they="the checker", we="the daemon"):
-        await checkers.record_problem(caller, id, CheckerProblem(text=mismatch))
+        await checkers.note_refusal(caller, id, mismatch)
         raise Conflict(mismatch, hint=_RESTART_AGENT)
     return checkers
 
@@ -81,7 +81,7 @@ async def await_duties(
 
 @router.put("/{id}/problem", status_code=204)
 async def record_problem(id: Id, problem: CheckerProblem, checkers: Service, caller: Caller) -> None:
-    """Report why a checker's command will not work. `status` shows this until the command gives a verdict."""
+    """Report why a checker's command gives no verdict. Todos wait, and `status` shows this, until it gives one."""
     await checkers.record_problem(caller, id, problem)
 
 

@@ -20,7 +20,7 @@ from postroom.queue.plans.upkeep import PlanUpkeep
 from postroom.queue.reservations.service import Reservations
 from postroom.queue.schedules.service import Schedules
 from postroom.queue.todos.blocking import Blocking
-from postroom.queue.todos.leases import Intercept
+from postroom.queue.todos.leases import Propose
 from postroom.queue.todos.service import Todos
 
 T = TypeVar("T")
@@ -40,19 +40,18 @@ class CoreServices:
     """Agents, their mail, and the work queue."""
 
     def __init__(
-        self, database: Database, locate_pane: LocatePane | None = None, intercept: Intercept | None = None
+        self, database: Database, locate_pane: LocatePane | None = None, propose_for_run: Propose | None = None
     ) -> None:
         self.database = database
         self.agents = Agents(database, locate_pane)
         self.messages = Messages(database, self.agents)
-        self.checked_attempts = CheckedAttempts(database)
+        self.checked_attempts = CheckedAttempts(database, propose_for_run)
         self.todos = Todos(
             database,
             self.agents,
             after_claim=self.checked_attempts.after_claim,
             brief_step=StepBriefing(database, write_merge_command).brief,
             propose=self.checked_attempts.propose,
-            intercept=intercept,
         )
         self.queues = self.todos.queues
         self.blocking = Blocking(self.todos)

@@ -79,7 +79,7 @@ class Services(CoreServices):
         self, database: Database, settings: Settings, programs: list[Program], collaborators: Collaborators
     ) -> None:
         # The runners are built on the queue and on `Auth`, which therefore look them up at each call.
-        super().__init__(database, tmux.locate, lambda caller, outcomes: self.runners.reports.propose(caller, outcomes))
+        super().__init__(database, tmux.locate, lambda caller, outcome: self.runners.reports.propose(caller, outcome))
         name = f"{local_reach()}:{settings.data.resolve()}"
         self.settings = settings
         self.port = settings.port

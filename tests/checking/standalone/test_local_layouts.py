@@ -24,12 +24,12 @@ def verify(folder, check, variables):
     return invoke("verify", "--local", "--check", check, variables=variables, folder=folder)
 
 
-def test_a_pass_with_edits_in_a_submodule_has_a_warning(tmp_path, variables):
+def test_a_pass_with_edits_in_a_submodule_is_no_verdict(tmp_path, variables):
     shop = make_repository(tmp_path, submodule=True)
     sh(shop, "echo 2 > cart; echo fixed > lib/code")
     result = verify(shop, "grep fixed lib/code", variables)
-    assert result.returncode == 0, result.stderr
-    assert "The submodule lib was tested with edits; commit them there, or run git -C lib stash -u" in result.stdout
+    assert result.returncode == 3, result.stderr
+    assert "the submodule lib was tested with edits; commit them there, or run git -C lib stash -u" in result.stderr
 
 
 def test_git_works_in_an_ignored_repository(tmp_path, variables):

@@ -42,8 +42,6 @@ def test_the_duration_and_the_old_failures_are_those_of_the_newest_ancestor_with
     last = open_history(git).find_last_verdict("pytest", git, "main")
     assert last.duration_s == 3
     assert last.old_failures == ["test_b"]
-    assert open_history(git).find_last_verdict("pytest", git, "main", since="main~") == last
-    assert open_history(git).find_last_verdict("pytest", git, "main", since="main") is None
 
 
 def test_only_some_trees_are_kept(git, monkeypatch):

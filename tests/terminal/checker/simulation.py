@@ -89,6 +89,9 @@ class Step:
     """What other steps have left in a folder since this one began there. Its change is measured from that beginning."""
     told: set[tuple[str, bool]] = field(default_factory=set)
     """The steps for whose work it was sent back, each with whether it had to merge that."""
+    asked_tests: set[str] = field(default_factory=set)
+    known_trees: set[str] = field(default_factory=set)
+    """At its claims, the files that were committed or handed over."""
     handed_over: set[int] = field(default_factory=set)
     """Its own edits, once it is done."""
     was_reverted: bool = False
@@ -189,6 +192,8 @@ class Simulation:
             try:
                 for member in self.members:
                     self.start(member)
+                    if member is self.members[0]:
+                        self.team.await_start(member.shell)
                 plan = self.create_plan()
                 for _ in range(MAX_ACTIONS):
                     if all(step.work for step in self.steps):
@@ -303,6 +308,8 @@ class Simulation:
         print(f"{member.name} claims {step.ref}")
         files = self.clone.read_folder(member.shell.folder)
         start = step.starts.setdefault(member.name, files)
+        step.known_trees |= {other.files.tree for other in self.steps if other.files}
+        step.known_trees.add(sh(member.shell.folder, "git rev-parse HEAD^{tree}"))
         step.between_attempts |= files.edits - start.edits
         member.step = step
         member.has_worked = False
@@ -435,7 +442,7 @@ class Simulation:
         elif " is lost: " in member.refusal:
             if not step.is_stubborn:
                 self.restore_notes(member)
-        elif not step.is_stubborn:
+        elif not (step.is_stubborn or "restore those tests" in member.refusal):
             number, mark = self.mark(step)
             self.repairs.add(number)
             self.do(member, f"sed -i '/ + 100/ {{s/ + 100/ + 0/; s/$/  {mark}/}}' src/rates.py")
@@ -531,11 +538,13 @@ class Simulation:
         lost = self.find_lost(step, files)
         if is_refused and work["verdict"] == "incomplete":
             self.check_refusal(step, files, work)
+        elif is_refused and files.failing <= self.plan_start.failing:
+            self.check_lost_tests(step, files, work)
         else:
             self.check_outcome(member, files, work, lost)
             assert is_refused == (work["verdict"] == "failed")
         has_run = not self.is_untouched(member, files)
-        assert work["is_tested"] == (has_run and not files.failing and work["verdict"] != "incomplete")
+        assert work["is_tested"] == (has_run and not (files.failing or is_refused) and work["verdict"] != "incomplete")
         if is_refused:
             member.refusals += 1
             step.may_ask = member.refusals == 3
@@ -577,8 +586,18 @@ class Simulation:
             assert topic not in step.told
             step.told.add(topic)
 
+    def check_lost_tests(self, step, files, work):
+        """Only tests that no longer run are asked for, and none twice."""
+        names = set(re.findall(r"test_(?:rate|part)_\d+", work["summary"]))
+        assert names - step.asked_tests, work["summary"]
+        step.asked_tests |= names
+        declared = sh(self.clone.folder, f"git grep -h 'def test_' {files.tree}")
+        assert all(name in files.skipped or f"{name}(" not in declared for name in names), work["summary"]
+
     def is_untouched(self, member, files):
-        return not member.step.after and files.tree == member.step.starts[member.name].tree
+        """What a failed todo has left uncommitted is handed over too, and therefore checked."""
+        step = member.step
+        return not step.after and files.tree == step.starts[member.name].tree and files.tree in step.known_trees
 
     def check_outcome(self, member, files, work, lost):
         step = member.step
@@ -598,7 +617,7 @@ class Simulation:
             earlier_trees = member.earlier_trees | {earlier.files.tree for earlier in step.ancestors}
             allowed = {"old_failures" if files.failing else "passed"}
             if files.tree in earlier_trees and not self.find_own_edits(step, files):
-                allowed = {"unchanged", *allowed} if lost or step.told else {"unchanged"}
+                allowed.add("unchanged")
             assert verdict in allowed, work["summary"]
 
     def is_gone(self, step, files):

@@ -118,6 +118,11 @@ class Agent:
         """Return the todo's work."""
         return json.loads(self.do(f"postroom todo complete {id} --result Done --json"))["work"]
 
+    def insist(self, id):
+        """Return the work of a todo that is sent back once."""
+        assert "complete the todo again" in self.is_sent_back(id)
+        return self.complete(id)
+
     def verify(self):
         """Return the text of the MCP tool. The bridge ends with its input, so that stays open until the answer."""
         request = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "verify"}})
@@ -132,6 +137,9 @@ class Agent:
         output = self.attempt(f"postroom todo complete {id}")
         assert output.code == 1, output.text
         return output.text
+
+    def await_mail(self):
+        return [message["body"] for message in json.loads(self.do(f"postroom inbox --wait {PATIENCE_S}s --json"))]
 
     def find_checkers(self):
         """Return the checkers that run in the agent's folder."""
@@ -183,6 +191,11 @@ class Team:
         options = [*options, "--check", check] if check else options
         self.agents.append(Agent(name, options, folder=folder or self.clone, variables=self.variables))
         return self.agents[-1]
+
+    def await_start(self, agent):
+        """Wait for the end of the run on an agent's starting commit. Later agents with that commit make none."""
+        wait_until(lambda: " took " in (self.data / f"checkers/{agent.name}.log").read_text())
+        return agent
 
     def run(self, *words):
         command = [sys.executable, "-m", "postroom", *words]

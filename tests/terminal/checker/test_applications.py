@@ -161,7 +161,7 @@ def test_a_merged_dependency_is_named_and_its_first_failure_is_no_try(team):
     for verdict in ("unchecked", "failed", "failed"):
         refusal = lead.is_sent_back(last)
         assert installs in refusal
-        assert ("counts as no try" in refusal) == (verdict == "unchecked")
+        assert ("does not count toward" in refusal) == (verdict == "unchecked")
         assert team.show(last)["work"]["verdict"] == verdict
     lead.do(install)
     assert lead.complete(last)["is_tested"]

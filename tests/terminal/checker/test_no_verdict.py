@@ -7,8 +7,8 @@ from unittest.mock import Mock
 
 import pytest
 
+from postroom.checking.steps.verdict import Completion, judge_step
 from postroom.checking.verify.execution import hangs
-from postroom.core.check_requests import CheckRequest
 from postroom.core.work import Work
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.model import Interrupted
@@ -16,8 +16,8 @@ from postroom.terminal.checker import running
 from postroom.terminal.checker.folder import AgentFolder
 from postroom.terminal.checker.launch import Launch
 from postroom.terminal.checker.pauses import pause_repeatedly
+from postroom.terminal.checker.replies import add_reply
 from postroom.terminal.checker.running import CheckRunner
-from postroom.terminal.checker.verdicts import judge
 from processes import free_port
 from terminal.checker.support import BREAK, CHECK, feature
 from unattended.runners.repositories import sh
@@ -63,8 +63,8 @@ class Checks:
         )
         submission = replace(submission, wants_evidence=True)
         result = CheckRunner(launch).run(submission, lambda: False, self.shown.append)
-        request = CheckRequest(id="1", kind="completion", agent="ann", todo_id="td_1", title="Work", directory=None)
-        return judge(submission, result, Work(agent="ann", verdict="unchecked", check=command), request)
+        completion = Completion(work=Work(agent="ann", verdict="checking", check=command), name="work", result="")
+        return add_reply(judge_step(submission, result, completion), submission, result, completion)
 
 
 @pytest.fixture
@@ -100,7 +100,7 @@ def test_a_port_that_stays_held_asks_the_person_also_in_a_first_check(checks, ne
     judgement = checks.judge(BREAK)
     assert judgement.is_refused
     assert "Address already in use" in judgement.question
-    assert "stop whatever holds its port" in judgement.question
+    assert "a free port" in judgement.question
     assert [progress.state for progress in checks.shown] == ["running", "paused", "running"]
     assert "Address already in use" in checks.shown[1].describe()
 
@@ -118,23 +118,13 @@ def test_a_neighbours_check_runs_during_a_pause(checks, neighbour):
     assert verdicts == ["passed"]
 
 
-def test_a_new_project_is_waited_for_once_and_is_judged_as_soon_as_it_can_be(checks):
+def test_a_command_that_has_never_worked_asks_at_once_and_is_judged_as_soon_as_it_can_be(checks):
     sh(checks.folder, f"git rm -q test_cart.py; {COMMIT}")
-    for change in ("echo Shop > README.md", HARMLESS):
-        judgement = checks.judge(change)
-        assert judgement.work.verdict == "unchecked"
-        assert not judgement.is_refused
-        assert checks.pause_count == 1
+    judgement = checks.judge(HARMLESS)
+    assert judgement.work.verdict == "unchecked"
+    assert judgement.question
+    assert checks.pause_count == 0
     assert checks.judge(feature("tax", commits=False)).work.verdict == "passed"
-
-
-def test_an_obstacle_of_another_kind_is_waited_for_again(checks, tmp_path):
-    sh(checks.folder, f"git mv test_cart.py later.txt; {COMMIT}")
-    assert checks.judge("echo Shop > README.md").work.verdict == "unchecked"
-    database = tmp_path / "database"
-    sh(checks.folder, f"""git mv later.txt test_cart.py; echo "open('{database}').close()" >> test_cart.py; {COMMIT}""")
-    checks.during_pause = database.touch
-    assert checks.judge(BREAK).work.verdict == "failed"
 
 
 def test_a_command_that_has_worked_on_an_ancestor_asks_the_person(checks):
@@ -184,14 +174,9 @@ def test_a_change_that_ends_the_tests_early_is_not_waited_for(checks):
     assert checks.pause_count == 0
 
 
-@pytest.mark.parametrize(("first", "is_refused"), [("echo Shop > README.md", False), (HARMLESS, True)])
-def test_a_check_that_misses_the_code_asks_only_if_it_has_once_tested_code(checks, first, is_refused):
-    script = "python -c 'import cart'" if is_refused else "true"
-    sh(checks.folder, f'echo "{script}" > check.sh; {COMMIT}')
-    assert checks.judge(first, "sh check.sh").work.verdict == "passed"
-    judgement = checks.judge(f"echo true > check.sh; {BREAK}", "sh check.sh")
-    assert judgement.work.verdict == "unchecked"
-    assert judgement.is_refused == is_refused
+def test_a_check_that_misses_the_code_passes_a_document_and_asks_about_code(checks):
+    assert checks.judge("echo Shop > README.md", "true").work.verdict == "passed"
+    assert "passes although every source file is broken" in checks.judge(BREAK, "true").question
     assert checks.pause_count == 0
 
 

@@ -26,7 +26,7 @@ def commit_old_tests(team, runs, *, status):
 @pytest.mark.matrix
 def test_a_plan_of_four_steps_costs_five_whole_suites(team, runs):
     commit_old_tests(team, runs, status=500)
-    lead = team.start("lead")
+    lead = team.await_start(team.start("lead"))
     ann = team.start("ann", "--worktree")
     bob = team.start("bob", "--worktree")
     plan, tax, fee, vat, merge = team.plan(tax=[], fee=[], vat=["tax"], merge=["fee", "vat"])
@@ -43,15 +43,11 @@ def test_a_plan_of_four_steps_costs_five_whole_suites(team, runs):
     assert result_of(team, plan)["status"] == "tested"
 
 
-def test_a_claim_knows_the_duration_once_any_agent_was_checked(team, runs):
+def test_a_claim_knows_the_duration_from_the_run_on_the_starting_commit(team, runs):
     commit_old_tests(team, runs, status=200)
-    ann = team.start("ann", "--worktree", check=f"sleep 0.2; {CHECK}")
+    team.await_start(team.start("ann", "--worktree", check=f"sleep 0.2; {CHECK}"))
     bob = team.start("bob", "--worktree", check=f"sleep 0.2; {CHECK}")
-    _, tax, fee = team.plan(tax=[], fee=[])
-    assert ann.claim(tax)["check"]["usual_s"] is None
-    ann.do(feature("tax"))
-    ann.complete(tax)
-    check = bob.claim(fee)["check"]
+    check = bob.claim(team.create("Fee"))["check"]
     assert check["usual_s"] >= 0.2
     assert check["known_failures"] == []
 

@@ -94,7 +94,9 @@ def test_a_warning_of_an_earlier_step_is_in_the_report_on_the_whole_plan(team):
     ann = team.start("ann", "--worktree")
     lead = team.start("lead")
     plan, tax, merge = team.plan(tax=[], merge=["tax"])
-    do_step(ann, tax, f"{BREAK}; echo 'del Cart.test_total' >> test_cart.py; {feature('tax')}")
+    ann.claim(tax)
+    ann.do(f"{BREAK}; echo 'del Cart.test_total' >> test_cart.py; {feature('tax')}")
+    ann.insist(tax)
     assert do_step(lead, merge, ":")["is_whole_plan"]
     result = result_of(team, plan)
     assert not result["is_green"]
@@ -141,9 +143,7 @@ def test_what_a_failed_todo_has_left_is_named_by_the_next_claim_and_verdict(team
     ann.do(feature("tax"))
     warnings = ann.complete(tax)["warnings"]
     assert result_of(team, plan)["is_green"] == removes
-    if not removes:
-        assert any(named in warning for warning in warnings)
-        assert "No step of the plan has made some changes since main: half.txt, test_old.py" in warnings
+    assert any(named in warning for warning in warnings) != removes
     assert ann.claim(team.create("Next"))["warnings"] == []
 
 

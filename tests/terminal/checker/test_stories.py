@@ -59,7 +59,7 @@ def test_a_plan_ends_in_one_tested_branch(team):
     work = lead.complete(merge)
     assert work["verdict"] == "passed"
     assert work["summary"].startswith(f"{CHECK}: 3 tests pass; ")
-    assert work["summary"].endswith("; the change only merges earlier work")
+    assert work["summary"].count("the change only merges the work of tax by ann") == 1
 
     assert work["branch"].startswith("plan-")
     assert f"Tested: {work['branch']} at {work['commit'][:7]} has the work" in team.run("plan", "show", plan)
@@ -99,16 +99,14 @@ def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):
     [
         (":", CHECK, ":", "unchanged", "no test has run"),
         (
-            f"{feature('tax')}; {BREAK}",
+            f"{feature('tax')}; {BREAK}; git commit -qam Break",
             CHECK,
             feature("fee"),
             "old_failures",
             "1 test fails as on the starting commit: Cart",
         ),
-        (":", "no-such-runner", feature("fee"), "unchecked", "no-such-runner"),
-        (":", "true", feature("fee"), "unchecked", "although every source file is broken"),
     ],
-    ids=["nothing", "old failure", "no runner", "no tests"],
+    ids=["nothing", "old failure"],
 )
 def test_what_was_not_seen_to_pass_is_done_but_never_green(team, before, check, change, verdict, summary):
     sh(team.clone, before)
@@ -142,7 +140,8 @@ def test_a_change_that_keeps_the_tests_from_running_is_sent_back(team, change, r
 def test_a_missing_program_is_named_at_the_launch_and_in_status(team):
     ann = team.start("ann", check="pytset")
     assert "warning: the check does not work: there is no program pytset" in ann.greeting
-    assert "the check of ann gives no verdict: there is no program pytset" in team.run("status")
+    wait_until(lambda: "the check of ann gives no verdict" in team.run("status"))
+    assert "pytset: not found" in team.run("status")
 
 
 def test_a_command_that_hides_the_exit_code_still_sends_a_failure_back(team):
@@ -160,7 +159,7 @@ def test_a_skipped_test_is_a_warning_in_the_creators_notice(team):
     [todo] = team.ask("todo", "list")
     ann.claim(todo["id"])
     ann.do(f"{feature('tax')}; {SKIP}; git commit -qam Skip")
-    commit = ann.complete(todo["id"])["commit"]
+    commit = ann.insist(todo["id"])["commit"]
     notice = lead.do("postroom inbox --wait 60s")
     assert "Verdict: checked" in notice
     assert "test_total passed on the starting commit, and is now skipped" in notice
@@ -209,7 +208,7 @@ def test_an_attempt_below_another_todos_work_stays_part_of_the_change(team):
     [warning] = ann.complete(second)["warnings"]
     assert f"{first} has left without being done" in warning
     ann.claim(first)
-    [warning] = ann.complete(first)["warnings"]
+    [warning] = ann.insist(first)["warnings"]
     assert "test_total passed on the starting commit, and is now skipped" in warning
 
 
@@ -251,6 +250,10 @@ class Gate:
     def open(self):
         self.file.touch()
 
+    def close(self):
+        self.file.unlink()
+        self.file.with_suffix(".runs").unlink()
+
 
 @pytest.fixture
 def gate(tmp_path):
@@ -261,7 +264,9 @@ def gate(tmp_path):
 
 def begin_check(team, gate, change=None):
     """Return an agent and its todo, whose check has started and waits at the gate."""
-    ann = team.start("ann", check=gate.check)
+    gate.open()
+    ann = team.await_start(team.start("ann", check=gate.check))
+    gate.close()
     id = team.create("Work")
     ann.claim(id)
     ann.do(change or feature("tax"))

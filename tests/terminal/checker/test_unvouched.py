@@ -16,18 +16,17 @@ class Served(unittest.TestCase):
 BREAK_FOR_SERVER = f"sed -i 's/return sum(prices)/return 3/' src/cart.py; {COMMIT}"
 
 
-def test_tests_that_reach_the_server_of_the_clone_get_a_warning_and_are_not_stored(team, shop, data):
+def test_tests_that_reach_the_server_of_the_clone_give_no_verdict_and_are_not_stored(team, shop, data):
     with listening(shop) as port:
         (shop / "test_served.py").write_text(SERVED_TEST.format(port=port))
         sh(shop, COMMIT)
         ann = team.start("ann", "--worktree")
-        plan, step = team.plan(total=[])
+        _, step = team.plan(total=[])
         ann.claim(step)
         ann.do(BREAK_FOR_SERVER)
-        warning = f"The tests talked to a server that runs the code in {shop} (port {port}), not this change"
-        assert f"⚠️ {warning}" in ann.verify()
-        assert ann.complete(step)["warnings"] == [warning]
-        assert not result_of(team, plan)["is_green"]
+        refusal = ann.is_sent_back(step)
+        assert f"no verdict: the tests talked to a server that runs the code in {shop} (port {port})" in refusal
+        assert "does not count toward your three tries" in refusal
     assert not [file for file in data.glob("results/*") if file.suffix != ".lock"]
     assert not list(data.glob("history/*"))
 

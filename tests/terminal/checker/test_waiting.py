@@ -25,8 +25,13 @@ class Gate:
     def __init__(self, folder):
         self.closed = folder / "closed"
         self._runs = folder / "runs"
+
+    def close_behind(self, team, agent):
+        """Let only the run on the starting commit pass."""
+        team.await_start(agent)
         self.closed.touch()
-        self._runs.touch()
+        self._runs.write_text("")
+        return agent
 
     def await_runs(self, count):
         """Return the process ids of the runs so far."""
@@ -59,16 +64,16 @@ def await_progress(team, text):
 
 
 def test_people_and_agents_see_who_waits_for_whom(gate, team):
-    ann = team.start("ann", "--worktree")
+    ann = gate.close_behind(team, team.start("ann", "--worktree"))
     bob = team.start("bob", "--worktree")
     first, second = team.create("Tax"), team.create("Gift")
     for agent, id in [(ann, first), (bob, second)]:
         agent.claim(id)
         agent.do(feature(agent.name))
     ann.begin(f"postroom todo complete {first} --json")
-    await_progress(team, "ann's check runs (no estimate).")
+    await_progress(team, "ann's check runs (")
     bob.begin(f"postroom todo complete {second}")
-    behind_ann = "bob's check waits for ann's check (no estimate)."
+    behind_ann = "bob's check waits for ann's check ("
     await_progress(team, behind_ann)
     assert behind_ann in team.run("todo", "show", second)
     assert behind_ann in bob.process.stdout.readline()
@@ -85,7 +90,7 @@ def test_people_and_agents_see_who_waits_for_whom(gate, team):
 
 
 def test_a_completion_keeps_the_run_of_a_verify_only_if_the_files_are_the_same(gate, team):
-    ann = team.start("ann")
+    ann = gate.close_behind(team, team.start("ann"))
     id = team.create("Tax")
     ann.claim(id)
     ann.do(BREAK)
@@ -107,11 +112,11 @@ def test_a_completion_keeps_the_run_of_a_verify_only_if_the_files_are_the_same(g
     assert ann.finish().code == 0
     log = (team.data / "checkers/ann.log").read_text()
     assert log.count("was withdrawn") == 1
-    assert log.count("Ran the change, to get the verdict") == 1
+    assert log.count("Ran the change, to get the verdict") == 2  # the first was the starting commit
 
 
 def test_a_mailed_report_says_first_that_it_is_out_of_date(gate, team):
-    ann = team.start("ann")
+    ann = gate.close_behind(team, team.start("ann"))
     ann.claim(team.create("Tax"))
     commit = ann.do(f"{BREAK}; {COMMIT}; git rev-parse HEAD")
     start_verify(ann)

@@ -130,7 +130,7 @@ def test_only_a_submodule_that_is_moved_to_a_new_commit_is_uncommitted_work(clon
     assert not list(find_mismatches(git, work.commit))
 
 
-def test_a_pass_on_an_outdated_submodule_is_not_clean(team, tmp_path):
+def test_a_pass_on_an_outdated_submodule_is_no_pass(team, tmp_path):
     sh(tmp_path, "git init -qb main lib; cd lib; commit code")
     sh(team.clone, "git submodule add ../lib; git commit -m lib")
     ann = team.start("ann", "--worktree")
@@ -138,8 +138,9 @@ def test_a_pass_on_an_outdated_submodule_is_not_clean(team, tmp_path):
     id = team.create("Tax")
     ann.claim(id)
     ann.do(f"git merge -q main; {feature('tax', commits=False)}")
-    work = ann.complete(id)
-    assert any("git submodule update --init --recursive lib" in warning for warning in work["warnings"])
+    assert "git submodule update --init --recursive lib" in ann.is_sent_back(id)
+    work = team.show(id)["work"]
+    assert work["verdict"] == "unchecked"
     assert sh(team.clone, f"git diff --name-only main {work['commit']} -- lib") == ""
 
 
@@ -211,3 +212,14 @@ def test_an_agent_that_enters_a_worktree_is_shown_there_and_shares_no_folder(tea
     assert agent["directory"] == str(team.clone / ".claude/worktrees/new")
     assert agent["branch"] == "new"
     assert "shares its folder" not in team.start("lead").greeting
+
+
+@pytest.mark.parametrize("lacking", [[], ["HEAD", "commondir"]], ids=["after git", "inside git"])
+def test_a_launch_that_was_killed_as_the_worktree_appeared_is_repeated(tmp_path, lacking):
+    clone = make_repository(tmp_path)
+    sh(clone, "git worktree add -q --no-checkout --lock -b agent/ann ../shop-ann")
+    for name in lacking:
+        (clone / ".git/worktrees/shop-ann" / name).unlink()
+    folder = provide(clone)
+    assert Repository(folder)("status", "--porcelain") == ""
+    assert Repository(folder)("ls-files") == Repository(clone)("ls-files")

@@ -132,21 +132,21 @@ async def test_a_reviewers_remarks_go_to_the_author_once_and_its_edits_are_undon
 
 
 @on_sqlite
-async def test_a_changed_expectation_that_the_result_explains_costs_no_turn(rig):
+async def test_naming_a_file_explains_no_changed_expectation(rig):
     sh(rig.shop, "commit rate 16; mkdir tests; commit tests/rate.sh 'grep 16 rate'")
     script = "echo 19 > rate; echo 'grep 19 rate' > tests/rate.sh; echo rate.sh expected the old rate."
     await rig.configure(script, check="sh tests/rate.sh")
     _, run = await rig.finish()
     assert "old_tests_fail" in [finding.kind for finding in run.evidence]
-    assert run.rounds == 1
+    assert run.rounds == 2  # without a test report, a changed test cannot be told from a removed one
 
 
 @pytest.mark.parametrize(
     ("kind", "tests", "expected"),
     [
-        ("old_tests_fail", ["tests/test_tax.py::TestTax::test_rate[de]"], True),
-        ("gone_tests", ["test_tax.py::test_rate", "test_tax.py::test_total"], False),
-        ("skipped_tests", ["test_tax.py::test_rat"], False),
+        ("lost_expectations", ["tests/test_tax.py::TestTax::test_rate[de]"], True),
+        ("lost_expectations", ["test_tax.py::test_rate", "test_tax.py::test_total"], False),
+        ("lost_expectations", ["test_tax.py::test_rat"], False),
         ("passes_without_fix", ["test_tax.py::test_rate"], False),
     ],
 )

@@ -171,8 +171,9 @@ async def test_a_strangers_todo_wakes_no_checked_agent_and_is_not_checked(start,
 
     todo = await ann.claim(strangers[0])
     assert "is not checked" in (await tool_result(ann.client, "verify"))["content"][0]["text"]
-    done = await ann.client.complete(todo)
-    assert done.work.verdict == "unchecked"
+    with pytest.raises(Conflict, match="waits for an answer"):
+        await ann.client.complete(todo)
+    assert "nobody has approved it" in (await person.get(todo)).questions[0].question
     assert await ann.requests() == []
 
 

@@ -8,7 +8,7 @@ from pydantic_core import to_json
 
 from postroom.core.check_requests import KnownCheck
 from postroom.core.work import Work
-from postroom.queue.todos.model import Attempt, Created, Predecessor, Question, Todo
+from postroom.queue.todos.model import Attempt, Created, Predecessor, Question, Rejection, Todo
 from postroom.queue.todos.rows import COLUMNS, read_todo
 
 OPTIONS = [
@@ -45,6 +45,7 @@ def test_as_json_agrees_with_pydantic():
     distinct.warnings = ("left over",)
     distinct.payload, distinct.result, distinct.next_retry_at = '{"a": [1]}', "0", 5
     distinct.attempts = (Attempt("td", "anna", 1, 2, "failed", "why"),)
+    distinct.rejections = (Rejection("anna", 1, "test_tax fails"),)
     distinct.questions = (Question("td", "Which?", "anna", 1, None, None, None),)
     distinct.after = (Predecessor("td", "q", "t", "done", "hold", "merge", True, None, "[]", False),)
     empty = Todo(*[None] * 26, 0, 0, None, None)

@@ -45,6 +45,7 @@ _FOR_NO_TESTS = "add a test, or give --check a command that runs the tests to th
 _HINTS = {
     Cause.CHANGE: "the tests run to their end on the base, so look for what in the change stops them",
     Cause.SHARED_STATE: "reset the database or free the port that the tests use, and try again",
+    Cause.OTHER_CODE: "let the tests start their own server on a free port, or update the submodule, and try again",
 }
 _JOB_FILES = ("GITHUB_ENV", "GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STATE", "GITHUB_STEP_SUMMARY")
 """Some test runners write to these, which would fail in the sandbox."""

@@ -50,16 +50,12 @@ class History:
         """Return whether each check has given a verdict on the files of a commit, or of one of its ancestors."""
         return all(self.find_last_verdict(check, git, commit) for check in self._folders)
 
-    def find_last_verdict(self, check: str, git: Git, commit: str, *, since: str = "") -> Passes | None:
-        """Return what is known of a commit, or else of its newest ancestor on which the check has given a verdict.
-
-        With `since`, the search ends at that commit.
-        """
+    def find_last_verdict(self, check: str, git: Git, commit: str) -> Passes | None:
+        """Return what is known of a commit, or else of its newest ancestor on which the check has given a verdict."""
         known = {file.name for file in self._folders[check].glob("*")}
         if not known:
             return None
-        revisions = ["--boundary", commit, f"^{since}"] if since else [commit]
-        trees = git.query("log", "--no-show-signature", "--format=%T", f"-{MAX_ANCESTORS}", *revisions, "--").split()
+        trees = git.query("log", "--no-show-signature", "--format=%T", f"-{MAX_ANCESTORS}", commit, "--").split()
         seen = (self.read(check, tree) for tree in trees if tree in known)
         return next((passes for passes in seen if passes.has_verdict), None)
 

@@ -29,6 +29,8 @@ class Cause(StrEnum):
     MISSING_PROGRAM = "missing_program"
     SHARED_STATE = "shared_state"
     """The base fails in the same way, and has passed before or fails like the new tests. A database may be changed."""
+    OTHER_CODE = "other_code"
+    """The tests were seen to use other code than the commit's: another folder's server, or a submodule's files."""
     OTHER = "other"
 
 

@@ -5,19 +5,19 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from postroom.core.auth.model import Caller
-from postroom.core.check_requests import Duties, Start
+from postroom.core.check_requests import CheckProgress, Duties, Start
 from postroom.core.db import Change, Row, Transaction
 from postroom.core.process import is_alive
 from postroom.core.work import Work
-from postroom.errors import Conflict, NotFound
+from postroom.errors import Conflict, NotFound, Unavailable
 from postroom.mail.identity.service import Agents
 from postroom.mail.messages.store import MessageStore
 from postroom.queue.checks.model import Check, CheckAnswer, Checker, CheckerProblem, NewChecker, TurnFailure
-from postroom.queue.checks.service import FIX_AND_REPEAT, CheckedAttempts, notice_for
+from postroom.queue.checks.service import FIX_AND_REPEAT, CheckedAttempts, ask_person, notice_for
 from postroom.queue.checks.store import CheckStore
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.proposals import Proposals
-from postroom.queue.todos.requests import Abandoned, Completion, Lease, Outcome
+from postroom.queue.todos.requests import Abandoned, Completion, Lease
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
@@ -25,7 +25,11 @@ from postroom.queue.todos.transitions import TodoTransaction
 MAX_REFUSALS = 3
 MAX_TURN_MAILS = 3
 _REPORT_IS_READY = "Your report is about {revision}. Later changes make it out of date. Go on with your work."
-_CHOICE = "Answer to give the todo back to an agent, or complete it by hand: postroom todo accept {id}"
+_NO_VERDICT_AT_START = (
+    "Tell your user now: the check `{command}` gives no verdict on the files that you have started with: {problem}\n"
+    "No todo can be done like this, so Postroom wakes no agent with that check until it works. Your user can repair "
+    "what it lacks, or start again with another --check. If your task is to repair the tests, do that todo yourself."
+)
 
 
 class Checkers:
@@ -59,9 +63,27 @@ class Checkers:
         await self._remove(await self._get(caller, id))
 
     async def record_problem(self, caller: Caller, id: str, problem: CheckerProblem) -> None:
-        """Let `status` report a problem, until the command gives a verdict."""
+        """Let `status` report a problem, and todos wait, until the command gives a verdict."""
+        checker = await self._get(caller, id)
+
+        async def record(tx: Transaction) -> list[Change]:
+            store = CheckStore(tx)
+            if problem.text is None:
+                await store.clear_problems(id)
+                return []
+            is_known = await store.is_problem_known(id)
+            await store.set_problem(id, problem.text)
+            if is_known or not checker.agent:
+                return []
+            text = _NO_VERDICT_AT_START.format(command=checker.command, problem=problem.text)
+            return await MessageStore(tx).send(notice_for(checker.agent, text))
+
+        self._db.signals.publish(await self._db.transaction(record))
+
+    async def note_refusal(self, caller: Caller, id: str, reason: str) -> None:
+        """Keep the reason for which a checker is about to end."""
         await self._get(caller, id)
-        await self._store.set_problem(id, problem.text)
+        await self._store.set_problem(id, reason)
 
     async def await_duties(self, caller: Caller, id: str, known_version: str, wait_s: float) -> Duties:
         """Return a checker's duties as soon as they differ from those that it knows."""
@@ -75,13 +97,14 @@ class Checkers:
             return [] if version == known_version else [version]
 
         await self._db.signals.wait(look, [f"checker:{id}"], wait_s)
-        version, checks, (turn, is_in_turn, holds_todo) = await self._read_state(id)
+        version, checks, (turn, is_in_turn, holds_todo, has_problem) = await self._read_state(id)
         return Duties(
             version=version,
             requests=[await self._store.describe(check) for check in checks],
             turn=turn,
             is_in_turn=bool(is_in_turn),
             holds_todo=bool(holds_todo),
+            has_problem=bool(has_problem),
         )
 
     async def record_start(self, caller: Caller, id: str, check_id: str, start: Start) -> None:
@@ -96,6 +119,8 @@ class Checkers:
             await self._db.transaction(lambda tx: _show_submitted(tx, checker, check_id, answer.work))
             await self._store.set_progress(check_id, id, answer.progress)
             self._db.signals.publish([Change(f"check:{check_id}")])
+        elif answer.question:
+            await self._ask_once(checker, check_id, answer)
         elif _is_checkers_failure(answer):
             await self._apply(checker, check_id, _ask_about_failure(answer))
         else:
@@ -152,12 +177,24 @@ class Checkers:
         newest = checks[-1].id if checks else ""
         return ":".join(map(str, [*state, len(checks), newest])), checks, state
 
+    async def _ask_once(self, checker: Checker, check_id: str, answer: CheckAnswer) -> None:
+        """If another todo asks about the same command, this one stays claimed, and is checked again afterwards."""
+        is_completion = await self._store.note_shared_cause(check_id, checker.id)
+        asking = await self._store.find_shared_question(checker.id) if is_completion else None
+        if not asking:
+            await self._apply(checker, check_id, answer)
+            return
+        await self._store.set_progress(check_id, checker.id, CheckProgress(state="behind_question", cause=asking))
+        self._db.signals.publish([Change(f"checker:{checker.id}")])
+        raise Unavailable(f"the todo {asking} asks about this already")  # so the checker keeps the request open
+
     async def _apply(self, checker: Checker, check_id: str, answer: CheckAnswer) -> None:
         async def apply(tx: TodoTransaction) -> None:
             for check in await CheckStore(tx).get(check_id):  # a proposal locks in this order too
                 await CheckStore(tx).lock_lease(check.todo_id, check.lease_id)
             for check in await CheckStore(tx).answer(check_id, checker.id, answer):
-                await _update_problem(tx, checker, answer)
+                if answer.work.verdict in ("passed", "old_failures", "failed") and answer.has_findings:
+                    await CheckStore(tx).clear_problems(checker.id)
                 if check.kind == "completion":
                     await self._judge(tx, check, answer)
             tx.changes.append(Change(f"check:{check_id}"))
@@ -168,17 +205,17 @@ class Checkers:
         """Complete the todo, send it back, or ask the person."""
         _, proposal = await Proposals(tx).latest(str(check.todo_id), check.lease_id)
         assert proposal
-        changes = TodoChanges(self._todos, tx)
+        completion = Completion.of(proposal, answer.work)
         if not (answer.is_refused or answer.question):
-            await changes.complete(Completion.of(proposal, answer.work))
+            await TodoChanges(self._todos, tx).complete(completion)
             await Proposals(tx).discard(proposal.id)
             return
-        [(_, queue, *_)] = await CheckStore(tx).set_work(proposal.id, proposal.lease_id, answer.work)
-        question = answer.question or await _ask_about_refusals(tx, check, answer.work)
-        if question:
-            note = f"{question}\n{_CHOICE.format(id=proposal.id)}"
-            await changes.end_attempt(Outcome(id=proposal.id, lease_id=proposal.lease_id, outcome="asked", note=note))
+        reason = answer.work.summary
+        await TodoStore(tx).add_rejection(proposal.id, proposal.lease_id, agent=check.agent, reason=reason)
+        if question := answer.question or await _ask_about_refusals(tx, check, answer.work):
+            await ask_person(self._todos, tx, completion, question)
         else:
+            [(_, queue, *_)] = await CheckStore(tx).set_work(proposal.id, proposal.lease_id, answer.work)
             await TodoStore(tx).heartbeat([Lease(id=proposal.id, lease_id=proposal.lease_id)])
             tx.changes.append(Change(f"todos:{queue}", proposal.id, "claimed", check.agent))
 
@@ -215,10 +252,9 @@ class Checkers:
 
 
 def _is_checkers_failure(answer: CheckAnswer) -> bool:
-    """Return whether there is no verdict, and no run that explains it."""
-    if answer.has_findings or answer.question:
-        return False
-    return answer.work.verdict == "unchecked" or (answer.work.verdict == "incomplete" and not answer.is_refused)
+    """Return whether there is no verdict, and no run whose report the agent could act on."""
+    lacks_verdict = answer.work.verdict == "unchecked" and bool(answer.work.check)
+    return lacks_verdict and not (answer.is_refused and answer.has_findings)
 
 
 def _ask_about_failure(answer: CheckAnswer) -> CheckAnswer:
@@ -239,15 +275,6 @@ async def _ask_about_refusals(tx: Transaction, check: Check, work: Work) -> str:
     if unchecked >= MAX_REFUSALS:
         return f"The work of {check.agent} still cannot be checked: {work.summary}\nRepair that first."
     return ""
-
-
-async def _update_problem(tx: Transaction, checker: Checker, answer: CheckAnswer) -> None:
-    """Keep `status` informed of a command that lets work finish unchecked."""
-    work = answer.work
-    if work.verdict == "unchecked" and not answer.is_refused:
-        await CheckStore(tx).set_problem(checker.id, work.summary)
-    elif work.verdict in ("passed", "old_failures", "failed") and answer.has_findings:
-        await CheckStore(tx).clear_problems(checker, work.repository)
 
 
 async def _show_submitted(tx: Transaction, checker: Checker, check_id: str, work: Work) -> None:

@@ -10,6 +10,31 @@ checkers join agent_ids on agent_ids.id = checkers.program;
 -- fragment: agents_with_dead_checker
 (select agent_ids.agent from {checks.current} where is_dead);
 
+-- fragment: peers
+-- Each checker, joined with itself and the others that run the same command in the same repository.
+{checks.current}
+join agents as own on own.name = agent_ids.agent
+join checkers as peer on peer.command = checkers.command and not peer.is_dead
+join agent_ids as peer_id on peer_id.id = peer.program
+join agents as other on other.name = peer_id.agent and (peer.id = checkers.id or other.repository = own.repository);
+
+-- fragment: shared_questions
+-- The todos that ask a person why a check gives no verdict, each with the checker that has asked.
+(select asking.checker_id, asking.todo_id from todos as waiting
+ join questions on questions.todo_id = waiting.id and questions.answer is null
+ join checks as asking on asking.todo_id = waiting.id and asking.lease_id = questions.lease_id
+ where waiting.blocked = 'answer' and asking.has_shared_cause and asking.answer is not null);
+
+-- fragment: agents_without_verdict
+-- Their command is known to give no verdict, so their work could not be done.
+(select agent_ids.agent from {checks.peers}
+ where peer.problem is not null or peer.id in (select checker_id from {checks.shared_questions} as shared));
+
+-- fragment: question_of_peers
+select shared.todo_id from {checks.peers}
+join {checks.shared_questions} as shared on shared.checker_id = peer.id
+where checkers.id = :id;
+
 -- fragment: is_awaited
 -- The holder of `todos` has asked for a check, and has not been told the result.
 exists (
@@ -61,9 +86,19 @@ where id = :id;
 -- name: clear_problems
 -- The command works, so it does for the repository's other agents too.
 update checkers set problem = null
-where problem is not null and (id = :id or (command = :command and program in (
-  select agent_ids.id from agent_ids join agents on agents.name = agent_ids.agent where agents.repository = :repository
-)));
+where problem is not null and (id = :id or id in (select peer.id from {checks.peers} where checkers.id = :id));
+
+-- name: is_problem_known
+select 1 from {checks.peers}
+where checkers.id = :id and peer.problem is not null;
+
+-- name: find_shared_question
+{checks.question_of_peers};
+
+-- name: note_shared_cause
+update checks set has_shared_cause = true
+where id = :id and checker_id = :checker_id and kind = 'completion' and answer is null
+returning id;
 
 -- name: remove_checker
 delete from checkers
@@ -87,7 +122,7 @@ where checker_id = :id and awaited_until is not null and answer is not null;
 -- name: state
 select turn, is_in_turn, exists (
   select 1 from todos where state = 'claimed' and owner = (select agent from agent_ids where agent_ids.id = program)
-)
+), problem is not null
 from checkers
 where id = :id;
 
@@ -154,8 +189,10 @@ select {checks.columns} from checks
 where id = :id;
 
 -- name: open
+-- A completion that has had no verdict is left out while another todo asks about that.
 select {checks.columns} from checks
 where checker_id = :id and awaited_until is not null and answer is null and {checks.has_lease}
+  and not (has_shared_cause and exists ({checks.question_of_peers}))
 order by id;
 
 -- name: set_progress
@@ -180,7 +217,7 @@ where id = :todo_id;
 
 -- name: sent_back_once
 select answer from checks
-where todo_id = :todo_id and kind = 'completion' and verdict in ('incomplete', 'unchecked');
+where todo_id = :todo_id and kind = 'completion' and answer is not null;
 
 -- name: starts
 select answer from checks

@@ -74,9 +74,9 @@ class CheckAnswer(Input):
 
 
 class CheckerProblem(Input):
-    """Why a checker's command is not expected to work."""
+    """Why a checker's command gives no verdict on the files with which its agent has started."""
 
-    text: Note
+    text: Annotated[Note | None, Field(description="Null once it has given a verdict.")] = None
 
 
 class TurnFailure(Input):

@@ -9,7 +9,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.check_requests import KnownCheck
 from postroom.core.db import Change, Database, Transaction
 from postroom.core.work import Checkout, Work
-from postroom.errors import CheckFailed, Conflict, Forbidden
+from postroom.errors import CheckFailed, Conflict, Forbidden, PostroomError
 from postroom.mail.identity.store import AgentStore
 from postroom.mail.messages.model import NewMessage
 from postroom.mail.messages.store import MessageStore
@@ -17,6 +17,7 @@ from postroom.queue.checks.model import Check, CheckAnswer, Checker, StoredRepor
 from postroom.queue.checks.store import GRACE_S, CheckStore
 from postroom.queue.todos.access import describe_state
 from postroom.queue.todos.changes import TodoChanges
+from postroom.queue.todos.leases import Propose
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.proposals import Proposals
 from postroom.queue.todos.requests import Completion, Lease, Outcome
@@ -29,6 +30,7 @@ WAIT_S = 50.0
 START_WAIT_S = 15.0
 """How long a claim waits until its checker has recorded the files."""
 FIX_AND_REPEAT = "the todo is still yours: when this is resolved, complete it again"
+_CHOICE = "Answer to give the todo back to an agent, or complete it by hand: postroom todo accept {id}"
 _UNAPPROVED = "its author is not trusted, and nobody has approved it"
 _ONLY_COMMITS = "No check has seen this work, so files that were not committed are not handed over"
 _PROPOSED = (
@@ -41,7 +43,8 @@ _STILL_RUNNING = "The check is still running. End your turn, and do not ask agai
 class CheckedAttempts:
     """Records the starts and holds back the completions of agents with a checker. `checkers.py` applies verdicts."""
 
-    def __init__(self, db: Database) -> None:
+    def __init__(self, db: Database, propose_for_run: Propose | None = None) -> None:
+        self._propose_for_run = propose_for_run
         self._db = db
         self._store = CheckStore(db)
         self._agents: set[str | None] = set()
@@ -91,8 +94,10 @@ class CheckedAttempts:
         self._db.signals.publish([Change(f"checker:{checker.id}")])
         await _wait_for(self._db, ids[-1], START_WAIT_S)  # they are answered in order
 
-    async def propose(self, todos: Todos, caller: Caller, outcome: Outcome) -> bool:
-        """Take a completion that the queue has held back. Return False if it was refused for another reason."""
+    async def propose(self, todos: Todos, caller: Caller, outcome: Outcome) -> PostroomError | None:
+        """Store an outcome as a proposal, which a checker or the run's supervisor then judges. Return why not."""
+        if caller.run and self._propose_for_run:
+            return await self._propose_for_run(caller, outcome)
 
         async def propose(tx: TodoTransaction) -> bool:
             lease = await CheckStore(tx).lock_lease(outcome.id, outcome.lease_id)
@@ -106,7 +111,10 @@ class CheckedAttempts:
             work = Work(**asdict(checkout), agent=owner, verdict="checking", check=checker.command)
             if not is_trusted:
                 work = replace(work, verdict="unchecked", summary=_UNAPPROVED)
-                return await TodoChanges(todos, tx).complete(Completion.of(outcome, work))
+                question = f"The work of {owner} was not checked, since {_UNAPPROVED}."
+                question += f" To have it checked, first run: postroom todo approve {outcome.id}"
+                await ask_person(todos, tx, Completion.of(outcome, work), question)
+                return False
             await TodoStore(tx).heartbeat([Lease(id=outcome.id, lease_id=outcome.lease_id)])
             await Proposals(tx).add(Completion.of(outcome, work))
             await CheckStore(tx).add(
@@ -116,7 +124,7 @@ class CheckedAttempts:
             tx.changes += [Change(f"checker:{checker.id}"), Change(f"todos:{queue}", outcome.id, "claimed", owner)]
             return True
 
-        return await todos.transaction(propose)
+        return None if await todos.transaction(propose) else Conflict(f"todo {outcome.id} is not being checked")
 
 
 class Checks:
@@ -225,6 +233,16 @@ class Checks:
         if answer:
             await self._db.transaction(lambda tx: CheckStore(tx).mark_told(id))
         return answer
+
+
+async def ask_person(todos: Todos, tx: TodoTransaction, proposal: Completion, question: str) -> bool:
+    """End an attempt with a question. The proposal and its work stay, so that the person can accept them."""
+    if not await CheckStore(tx).set_work(proposal.id, proposal.lease_id, proposal.work):
+        return False
+    await Proposals(tx).add(proposal)
+    note = f"{question}\n{_CHOICE.format(id=proposal.id)}"
+    outcome = Outcome(id=proposal.id, lease_id=proposal.lease_id, outcome="asked", note=note)
+    return await TodoChanges(todos, tx).end_attempt(outcome)
 
 
 async def _wait_for(db: Database, id: str, wait_s: float) -> Check | None:

@@ -19,7 +19,7 @@ SILENT_MS = 120_000
 """A checker that has not called for this long counts as dead."""
 GRACE_S = 3.0
 """How long an answer waits for the caller's next request, before it is mailed."""
-MAX_RESULT = 2000
+MAX_RESULT = 20_000
 _START = TypeAdapter(Start)
 
 
@@ -49,8 +49,20 @@ class CheckStore:
     async def set_problem(self, id: str, problem: str) -> None:
         await self._db.run("checks.set_problem", id=id, problem=problem)
 
-    async def clear_problems(self, checker: Checker, repository: str | None) -> None:
-        await self._db.run("checks.clear_problems", id=checker.id, command=checker.command, repository=repository)
+    async def clear_problems(self, id: str) -> None:
+        await self._db.run("checks.clear_problems", id=id)
+
+    async def is_problem_known(self, id: str) -> bool:
+        """Return whether a checker with the same command in the same repository has reported a problem."""
+        return bool(await self._db.run("checks.is_problem_known", id=id))
+
+    async def find_shared_question(self, id: str) -> str | None:
+        """Return the todo with which such a checker asks why the command gives no verdict."""
+        return next((todo_id for (todo_id,) in await self._db.run("checks.find_shared_question", id=id)), None)
+
+    async def note_shared_cause(self, id: str, checker_id: str) -> bool:
+        """Mark a completion that has no answer yet. Return False for any other request."""
+        return bool(await self._db.run("checks.note_shared_cause", id=id, checker_id=checker_id))
 
     async def remove_checker(self, id: str) -> list[Row]:
         """Delete a checker, and return the todo, lease and agent of each attempt that it was to judge."""
@@ -62,7 +74,7 @@ class CheckStore:
         await self._db.run("checks.void_leases", id=checker_id)
 
     async def state(self, checker_id: str) -> Row | None:
-        """Return the turn of a checker's agent, whether it is in that turn, and whether it holds a todo."""
+        """Return its agent's turn, whether that goes on, whether it holds a todo, and whether there is a problem."""
         return next(iter(await self._db.run("checks.state", id=checker_id)), None)
 
     async def watch_panes(self) -> None:

@@ -26,8 +26,8 @@ from postroom.queue.todos.store import Allowed, TodoStore
 HeldT = TypeVar("HeldT", Lease, Outcome)
 Refusals = list[PostroomError | None]
 """For each item of a request None, or why it was refused."""
-Intercept = Callable[[Caller, Sequence[Outcome]], Awaitable[Refusals | None]]
-"""Takes the outcomes of a run's agent, which are proposals. Returns None for any other caller."""
+Propose = Callable[[Caller, Outcome], Awaitable[PostroomError | None]]
+"""Holds an outcome back until its work is checked. Returns why not, if it does not."""
 
 WHOLE_ID_LENGTH = len(new_id("td"))
 
@@ -42,8 +42,7 @@ class Leases:
         claims: Claims,
         chunks: Chunks,
         queues: Queues,
-        propose: Callable[[Caller, Outcome], Awaitable[bool]] | None,
-        intercept: Intercept | None,
+        propose: Propose | None,
     ) -> None:
         self._queues = queues
         self._store = store
@@ -52,9 +51,7 @@ class Leases:
         self._chunks = chunks
         self._checking = Turns(50)
         """Held while a whole todo is read only to check an outcome or a heartbeat."""
-        self.intercept = intercept
-        self.propose = propose
-        """Gets each completion that was not stored, and returns whether it is being checked."""
+        self._propose = propose
 
     async def heartbeat(self, caller: Caller, leases: Sequence[Lease]) -> Refusals:
         """Prolong leases, and answer for each one: None, or why it is over."""
@@ -68,8 +65,8 @@ class Leases:
 
     async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals:
         """End attempts, and answer for each one: None, or why it was refused."""
-        if self.intercept and (refusals := await self.intercept(caller, outcomes)) is not None:
-            return refusals
+        if self._propose and caller.run:  # only its supervisor ends the attempt
+            return [await self._propose(caller, outcome) for outcome in outcomes]
         if caller.checkout:
             work = _describe_unchecked(caller, caller.checkout)
             outcomes = [Completion.of(outcome, work) if outcome.outcome == "done" else outcome for outcome in outcomes]
@@ -89,13 +86,13 @@ class Leases:
 
     async def _end(self, caller: Caller, outcomes: Sequence[Outcome], allowed: Allowed) -> set[str]:
         taken = await self._claims.end(outcomes, allowed)
-        if self.propose and len(taken) < len(outcomes):
+        if self._propose and len(taken) < len(outcomes):  # the statement completes no todo of an agent with a checker
             held_back = [outcome for outcome in outcomes if outcome.id not in taken and outcome.outcome == "done"]
             if held_back and allowed is not None:
                 queues = await Dependencies(self._store.db).queues_of([outcome.id for outcome in held_back])
                 held_back = [outcome for outcome in held_back if queues.get(outcome.id) in allowed]
             for outcome in held_back:
-                if await self.propose(caller, outcome):
+                if await self._propose(caller, outcome) is None:
                     taken.add(outcome.id)
         return taken
 

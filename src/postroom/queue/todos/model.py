@@ -46,6 +46,15 @@ class Attempt:
 
 
 @dataclass
+class Rejection:
+    """A completion that a check has sent back."""
+
+    agent: str
+    rejected_at: Time
+    reason: str
+
+
+@dataclass
 class Question:
     """A question that blocked its todo, and the answer once there is one."""
 
@@ -154,6 +163,8 @@ class Todo:
     """Not a column: the todo that waits for the end of this one. It has the news that came meanwhile."""
     attempts: tuple[Attempt, ...] = ()
     """Not a column: the last 50 attempts that did not finish it, oldest first."""
+    rejections: tuple[Rejection, ...] = ()
+    """Not a column: each time that its work was sent back, oldest first. A claim leaves them out."""
     next_retry_at: Time | None = None
     """Not a column: when it is tried again, if it has failed."""
     questions: tuple[Question, ...] = ()
@@ -273,6 +284,7 @@ class Todo:
             "work": render(self.work) if self.work else None,
             "followed_by": self.followed_by,
             "attempts": render(list(self.attempts)) if self.attempts else [],
+            "rejections": render(list(self.rejections)) if self.rejections else [],
             "next_retry_at": None if self.next_retry_at is None else show_time(self.next_retry_at),
             "questions": render(list(self.questions)) if self.questions else [],
             "after": render(list(self.after)) if self.after else [],

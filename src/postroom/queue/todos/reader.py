@@ -67,6 +67,7 @@ class TodoReader:
             return await self.get(reading.id, agent)
         if reading.has_attempts:
             todo.attempts = tuple(await self.store.attempts([todo.id]))
+            todo.rejections = tuple(await self.store.rejections(todo.id))
             todo.questions = tuple(await self.store.questions([todo.id]))
         await Dependencies(self.db).add_predecessors([todo])
         return [todo]

@@ -25,7 +25,7 @@ Results = dict[str, list[Any]]
 """For each item None, or the error that says why it was refused."""
 
 MAX_RETURNED = 100
-NOT_LISTED = {"payload", "result", "attempts", "questions", "lease_id", "claim_key"}
+NOT_LISTED = {"payload", "result", "attempts", "rejections", "questions", "lease_id", "claim_key"}
 
 
 class Finished(TypedDict):

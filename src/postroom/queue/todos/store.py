@@ -14,7 +14,7 @@ from postroom.core.inline import Turns
 from postroom.errors import Conflict, Unavailable
 from postroom.queue.todos.chunks import CHUNK_BYTES
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import Attempt, Created, Question, Todo
+from postroom.queue.todos.model import Attempt, Created, Question, Rejection, Todo
 from postroom.queue.todos.requests import Changes, Claim, Completion, Draft, Lease, Outcome, TodoFilter
 from postroom.queue.todos.rows import read_todo
 
@@ -22,6 +22,7 @@ CONTENTION_S = 1.0
 """How long a claim is repeated while all claimable todos are locked by other transactions."""
 Allowed = frozenset[str] | None
 """The only queues in which a statement may change todos, or None for all."""
+MAX_REASON = 2000
 
 
 class TodoStore:
@@ -330,6 +331,15 @@ class TodoStore:
         while left and (todos := [read_todo(row) for row in await self.db.run("todos.load_batch", ids=left)]):
             left -= {todo.id for todo in todos}
             yield todos
+
+    async def add_rejection(
+        self, id: str, lease_id: str, *, agent: str, reason: str, number: int | None = None
+    ) -> None:
+        shown = reason if len(reason) <= MAX_REASON else f"{reason[:MAX_REASON]}…"
+        await self.db.run("todos.add_rejection", id=id, lease_id=lease_id, number=number, agent=agent, reason=shown)
+
+    async def rejections(self, id: str) -> list[Rejection]:
+        return [Rejection(*row) for row in await self.db.run("todos.rejections", id=id)]
 
     async def attempts(self, ids: Collection[str]) -> list[Attempt]:
         """Return the attempts that did not finish these todos, oldest first."""

@@ -23,7 +23,7 @@ KNOWN_AT_CLAIM = {"assignee", "Todo.owner", "created_at", OLD_FAILURES}
 """What a claim need not tell an agent program. Its `check` names the old failures."""
 KNOWN_FROM_CLAIM = {
     "queue", "title", "payload", "result", "note", "lease_id", "created_by", "repository", "attempts", "questions",
-    "after", "merge_command", "agent", "directory", "assignee", "owner", "created_at",
+    "rejections", "after", "merge_command", "agent", "directory", "assignee", "owner", "created_at",
 }  # fmt: skip
 Service = Annotated[Todos, provide(Todos)]
 

@@ -5,7 +5,7 @@
 (agents.endpoint_id || ':' || coalesce(agents.attached_at, 0));
 
 -- name: agents
--- An agent whose checker has died could finish nothing, and a stopped one begin nothing.
+-- An agent whose checker has died or gives no verdict could finish nothing, and a stopped one begin nothing.
 select agents.name, {wakes.launch}, agents.repository, has_tools, coalesce(attached_at, 0),
        coalesce(status, 'is idle') = 'is idle', todos.id is not null, {holders.awaits_steps},
        agents.name in {checks.agents}, tokens.queues,
@@ -14,6 +14,7 @@ from agents
 left join tokens on tokens.name = agents.token
 left join todos on {holders.is_last_claim}
 where endpoint_id is not null and agents.name not in {checks.agents_with_dead_checker}
+  and agents.name not in {checks.agents_without_verdict}
   and not exists (select 1 from stops where {stops.of_agent});
 
 -- name: subscriptions

@@ -15,8 +15,8 @@ class Step:
     at: Time
     what: str
     """received, created, notified, claimed, ran, failed, released, expired, done, dead, cancelled, dismissed, waiting,
-    asked, answered, approved, running, checking, due; for labels, comments and reviews started, joined, answered,
-    declined; for messages sent, queued, delivered, acknowledged, answered, failed."""
+    asked, answered, approved, running, checking, rejected, due; for labels, comments and reviews started, joined,
+    answered, declined; for messages sent, queued, delivered, acknowledged, answered, failed."""
     id: str
     """The event, todo or message to which it happened."""
     who: str | None

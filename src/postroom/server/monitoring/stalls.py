@@ -27,6 +27,7 @@ class _Taker(NamedTuple):
     has_given_up: bool
     ignored_notices: int
     has_dead_checker: bool
+    lacks_verdict: bool
     needs_approval: bool
 
 
@@ -54,6 +55,8 @@ def _describe(taker: _Taker, queue: str) -> str:
         return "has a token that may not use this queue"
     if taker.has_dead_checker:
         return "has lost its checker, and has to be started again"
+    if taker.lacks_verdict:
+        return "is not woken while its check gives no verdict"
     if taker.needs_approval:
         return "is woken for it only after `postroom todo approve`, since its work is checked"
     if taker.holds_todo and taker.status in (None, "is working"):

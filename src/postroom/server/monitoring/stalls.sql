@@ -6,7 +6,7 @@ select takers.name, token is not null, endpoint_id is not null, tokens.queues, c
          where todo_id = :id and attempts.owner = agents.name and ended_at >= attached_at and {wakes.was_given_up}
        ),
        (select count(*) from wakes where launch = {wakes.launch} and is_unproductive and wakes.state <> 'open'),
-       takers.name in {checks.agents_with_dead_checker},
+       takers.name in {checks.agents_with_dead_checker}, takers.name in {checks.agents_without_verdict},
        takers.name in {checks.agents} and not (select trusted from todos where id = :id)
 from (
   select assignee as name from todos where id = :id and assignee is not null
@@ -51,7 +51,7 @@ select agent, 'the checker of ' || agent || ' has died',
 from {checks.current}
 where is_dead
 union all
-select agent, 'the check of ' || agent || ' gives no verdict', problem, null,
+select agent, 'the check of ' || agent || ' gives no verdict, so todos wait', problem, null,
        'make `' || command || '` work in the folder of ' || agent || ', or start it again with another --check', null
 from {checks.current}
 where problem is not null and not is_dead

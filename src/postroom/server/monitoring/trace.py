@@ -91,6 +91,8 @@ class Tracer:
             )
         if todo.claimed_at and todo.claimed_at not in {attempt.claimed_at for attempt in todo.attempts}:
             steps.append(Step(todo.claimed_at, "claimed", todo.id, todo.owner))
+        for rejection in todo.rejections:
+            steps.append(Step(rejection.rejected_at, "rejected", todo.id, rejection.agent, rejection.reason))
         worked = [(attempt.claimed_at, attempt.ended_at) for attempt in todo.attempts]
         for at, message, agent, standing in await self.db.run("trace.notices", todo_id=todo.id):
             steps.append(Step(at, "notified", message, agent, standing))

@@ -17,6 +17,7 @@ WORDS = {
     "created": ("waiting", "Todo", ""),
     "notified": ("event", "", "was notified"),
     "claimed": ("running", "", "claimed it"),
+    "rejected": ("running", "", "had the work sent back"),
     "failed": ("failed", "", "failed"),
     "expired": ("failed", "", "lost it"),
     "released": ("event", "", "gave it back"),

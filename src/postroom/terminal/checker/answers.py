@@ -8,7 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from postroom.checking.local_copy.copy import read_secret_files
+from postroom.checking.steps.verdict import Completion, Judgement, judge_step
 from postroom.checking.verify.environment.installed import list_ignored
+from postroom.checking.verify.evidence.model import Finding
 from postroom.core.check_requests import CheckProgress, CheckRequest, Start
 from postroom.core.files import warn_on_error
 from postroom.core.redaction import Redactor
@@ -26,8 +28,8 @@ from postroom.terminal.checker.launch import Launch
 from postroom.terminal.checker.leftovers import inspect_start
 from postroom.terminal.checker.neighbours import warn_of_neighbours
 from postroom.terminal.checker.outdated import add_what_is_missing
+from postroom.terminal.checker.replies import add_reply, send_back_for_merge
 from postroom.terminal.checker.submission import Submission
-from postroom.terminal.checker.verdicts import Judgement, judge, send_back_for_merge
 
 _EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
 _OUT_OF_DATE = "This report is out of date: it is about {revision}, and your files have changed since.\n"
@@ -69,13 +71,14 @@ class Answers:
         try:
             answer = self._judge(request, work)
         except UnresolvedConflicts as error:
-            answer = _as_json(Judgement(replace(work, verdict="failed", summary=str(error)), str(error), True))
+            work = replace(work, verdict="failed", summary=str(error))
+            answer = _as_json(Judgement(work, is_refused=True, text=str(error)))
         except Exception as error:  # the daemon asks the person about an answer without findings
             if is_daemon_away(error):
                 raise
             logger.exception("a request could not be answered")
             work = replace(work, summary=Redactor(self._launch.secrets).text(describe_error(error)))
-            answer = _as_json(Judgement(work, work.describe(), is_refused=True))
+            answer = _as_json(Judgement(work, is_refused=True, text=work.describe()))
         if answer:
             self._connection.answer(request.id, answer)
         return bool(answer)
@@ -127,22 +130,30 @@ class Answers:
             base=submission.base.commit,
             is_whole_plan=submission.is_whole_plan,
         )
-        if refusal := send_back_for_merge(submission, work, request):
+        name = request.name or str(request.todo_id)
+        completion = Completion(work=work, name=name, result=request.result, told=request.told)
+        if refusal := send_back_for_merge(submission, completion):
             return _as_json(refusal)
         result = self._jobs.result_of(submission)
         if result is None:
             progress = self._jobs.progress_of(submission)
             if (request.id, progress) not in self._shown.items():  # a person may accept these files before the verdict
-                answer = _as_json(Judgement(replace(work, verdict="checking"), "Checking"))
+                answer = _as_json(Judgement(replace(work, verdict="checking"), text="Checking"))
                 self._connection.answer(request.id, answer | {"progress": asdict(progress) if progress else None})
                 self._shown[request.id] = progress
             return None
 
-        warnings = [warn_of_neighbours(self._connection.list_agents(), name=request.agent, root=submission.root)]
-        is_outdated = bool(result.report) and not self._find_folder(str(submission.root)).has_tree(submission.tree)
+        warnings = [*submission.warnings, *result.warnings]
+        if warning := warn_of_neighbours(self._connection.list_agents(), name=request.agent, root=submission.root):
+            warnings.append(warning)
+        is_outdated = bool(result.outcome) and not self._find_folder(str(submission.root)).has_tree(submission.tree)
         if is_outdated and request.kind == "completion":
             warnings.append(_EDITED)
-        judgement = judge(submission, result, replace(work, warnings=list(filter(None, warnings))), request)
+        if work.is_uncommitted and result.findings:
+            result = replace(result, findings=[*result.findings, Finding("uncommitted_work", commit=submission.head)])
+        work = replace(work, warnings=warnings, check=None if result.lacks_tests else work.check)
+        completion = replace(completion, work=work)
+        judgement = add_reply(judge_step(submission, result, completion), submission, result, completion)
         if is_outdated:
             judgement = judgement._replace(text=_OUT_OF_DATE.format(revision=work.revision) + judgement.text)
         git = Repository(submission.root)

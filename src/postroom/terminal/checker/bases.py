@@ -2,11 +2,13 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import replace
+from itertools import islice
 from typing import NamedTuple
 from urllib.parse import quote
 
 from postroom.checking.standalone.revisions import find_default_base
-from postroom.checking.verify.earlier.steps import find_contained, find_present
+from postroom.checking.steps.step import START, find_plan_base
 from postroom.checking.verify.evidence.model import Base
 from postroom.checking.verify.outcome import CannotCheck
 from postroom.core.check_requests import CheckRequest, Start
@@ -14,13 +16,11 @@ from postroom.core.work import Checkout
 from postroom.git.inclusion import has_changes_of, keeps_files
 from postroom.git.merging import join_commits
 from postroom.git.repository import Repository
-from postroom.terminal.checker.claims import Claim, list_attempts
 
 HANDED_OVER = "refs/postroom/work"
 """Has the last submitted commit of each todo, which also keeps uncommitted work from git's garbage collection."""
 BASES = "refs/postroom/base"
 """Has the commits from which those changes are measured, where Postroom has had to make one."""
-START = "the starting commit"
 PLAN_START = "the plan's starting commit"
 
 
@@ -39,16 +39,6 @@ class DefaultBranch(NamedTuple):
         return cls("", "", "")
 
 
-class OwnBase(NamedTuple):
-    """The files without a todo's own work."""
-
-    base: Base
-    parts: list[str]
-    """The commits that were merged to make it."""
-    merged: list[str]
-    """Those of them that the files have taken in: the start, and earlier steps."""
-
-
 class Bases:
     """For a folder's submitted `files`. Of the `starts` of all attempts, `start` is the first one in that folder."""
 
@@ -60,22 +50,24 @@ class Bases:
         self._files = files
         self._starts = starts
         self._default = DefaultBranch.read(git)
-        self._start = start
+        self._start = replace(start, commit=self._find_base_of(start))
         self._follows_start = git.contains(files.head, self._start.head)
 
-    def find_own(self, steps: Sequence[str], claims: Sequence[Claim]) -> OwnBase:
-        """Join the todo's start with what the agent has merged or rebased onto, such as these earlier `steps`."""
-        git = self._git
+    def find_kept_start(self) -> list[str]:
+        """Return the commit of the todo's start, if the files still have it. The agent may have removed leftovers."""
         start = self._start
-        beginnings = [start.commit, *(leftover.base for leftover in start.leftovers if git.resolve(leftover.base))]
-        kept = next(filter(self._has_files_of, beginnings), None)  # the agent may have removed the leftovers
-        merged = git.independent([kept, *steps] if kept else steps)
-        others = [start.commit, *merged, *self._list_default_tips()]
+        candidates = [
+            start.commit,
+            *(leftover.base for leftover in start.leftovers if self._git.resolve(leftover.base)),
+        ]
+        return list(islice(filter(self._has_files_of, candidates), 1))
+
+    def find_forks(self) -> list[str]:
+        """Return the newest commits in the files' history that were not made for this todo."""
+        git = self._git
+        others = [self._start.commit, *self._list_default_tips()]
         todo_id = self._request.todo_id
-        forks = find_forks(git, list_tips(git, self._files), todo_id=todo_id, since=self._starts[0].time, others=others)
-        parts = git.independent([*forks, *merged])
-        base = self._leave_out(join_commits(git, parts), list_attempts(claims, todo_id))
-        return OwnBase(Base(base, START), parts, merged)
+        return find_forks(git, list_tips(git, self._files), todo_id=todo_id, since=self._starts[0].time, others=others)
 
     def find_plan_base(self) -> Base | None:
         """Return as much of the plan's start as the files have, with what they have of the default branch.
@@ -92,19 +84,15 @@ class Bases:
             start = first_claim
         else:
             return None
-        if not has_changes_of(git, commit, start.commit):
-            start = start._replace(commit=git.query("merge-base", commit, start.commit) or start.commit)
 
-        steps = find_present(git, [step.work.commit for step in self._request.predecessors if step.work.commit])
-        steps -= find_contained(git, start.commit, steps)
         local_tip = self._start.head if self._start.branch == self._default.name else self._default.local_tip
-        parts = [start.commit]
+        forks = []
         for tip in filter(None, (self._default.remote_tip, local_tip)):
             fork = git.query("merge-base", commit, tip)
             has_own_commits = fork == self._files.head != self._start.head
-            if fork and not (has_own_commits or find_contained(git, fork, steps)):  # agents may work on that branch
-                parts.append(fork)
-        return start._replace(commit=join_commits(git, parts))
+            if fork and not has_own_commits:
+                forks.append(fork)
+        return find_plan_base(git, self._request, commit, start=start, forks=forks)
 
     def find_reference(self, own: Base) -> Base:
         """Return the commit on which a failure has to be seen too, to count as old."""
@@ -115,6 +103,22 @@ class Bases:
             return reference._replace(commit=join_commits(git, [newer, reference.commit]))
         return reference
 
+    def _find_base_of(self, start: Start) -> str:
+        """Files that were uncommitted at a claim are handed over too, so they are part of the change.
+
+        The exception is the work of a done todo, which an agent that cannot commit leaves in its folder.
+        """
+        if start.commit == start.head:
+            return start.head
+        git = self._git
+        not_done = {ref_of(id) for id in [self._request.todo_id, *(leftover.todo_id for leftover in start.leftovers)]}
+        commits = [start.head]
+        listing = git("for-each-ref", "--format=%(refname) %(objectname)", f"--contains={start.head}", HANDED_OVER)
+        for ref, commit in map(str.split, listing.splitlines()):
+            if ref not in not_done and has_changes_of(git, start.commit, commit):
+                commits.append(commit)
+        return start.commit if start.commit in commits else join_commits(git, commits)
+
     def _has_files_of(self, beginning: str) -> bool:
         if self._follows_start:
             return keeps_files(self._git, self._files.commit, old=self._start.head, new=beginning)
@@ -123,7 +127,7 @@ class Bases:
     def _find_first_claim(self) -> Base | None:
         for start in self._request.plan_starts:
             if self._has_commit_of(start):
-                return Base(start.commit, PLAN_START)
+                return Base(self._find_base_of(start), PLAN_START)
         return None
 
     def _has_commit_of(self, checkout: Checkout) -> bool:
@@ -138,15 +142,6 @@ class Bases:
         if all(start.branch != default.name for start in self._starts):  # or it may have committed there, and left
             tips.append(default.local_tip)
         return [tip for tip in tips if tip and not self._git.contains(tip, self._files.head)]
-
-    def _leave_out(self, base: str, attempts: Sequence[tuple[str, str]]) -> str:
-        """Revert the todo's earlier attempts in its base, which has them if another todo was built on them."""
-        git = self._git
-        for first, last in reversed(attempts):
-            if first != last and git.resolve(first) and git.resolve(last) and git.contains(base, last):
-                reverted = git.by("postroom").commit(git.tree_of(first), [last], "Revert an earlier attempt")
-                base = join_commits(git, [reverted, base])
-        return base
 
 
 def ref_of(todo_id: str | None, namespace: str = HANDED_OVER) -> str:

@@ -40,7 +40,7 @@ class Connection:
     def await_duties(self, known_version: str, wait_s: float) -> Duties:
         return _DUTIES.validate_python(self._call("GET", self._path, version=known_version, wait_s=wait_s))
 
-    def record_problem(self, text: str) -> None:
+    def record_problem(self, text: str | None) -> None:
         self._call("PUT", f"{self._path}/problem", {"text": text})
 
     def record_start(self, request_id: str, start: Start) -> None:

@@ -8,9 +8,8 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
+from postroom.checking.steps.step import START, read_step
 from postroom.checking.verify.earlier.steps import find_present
-from postroom.checking.verify.earlier.wording import warn_of_foreign
-from postroom.checking.verify.earlier.work import EarlierWork
 from postroom.checking.verify.environment.installed import list_ignored
 from postroom.checking.verify.evidence.model import Base
 from postroom.core.check_requests import CheckRequest, Start
@@ -23,8 +22,8 @@ from postroom.git.merge_command import write_merge_command
 from postroom.git.merging import merge_commit
 from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
 from postroom.git.uncommitted import UnresolvedConflicts
-from postroom.terminal.checker.bases import BASES, HANDED_OVER, START, Bases, list_tips, ref_of
-from postroom.terminal.checker.claims import Claim, find_first
+from postroom.terminal.checker.bases import BASES, HANDED_OVER, Bases, list_tips, ref_of
+from postroom.terminal.checker.claims import Claim, find_first, list_attempts
 from postroom.terminal.checker.committing import commit_files
 from postroom.terminal.checker.dependencies import describe_installs
 from postroom.terminal.checker.leftovers import warn_at_completion
@@ -55,10 +54,9 @@ class AgentFolder:
     def submit_turn(self, before: Start, after: Start) -> Submission:
         return replace(self._describe(after, Base(before.commit, "the files before your turn")), wants_evidence=False)
 
-    def submit_start(self) -> Submission:
-        """Return the committed files, to be compared with themselves."""
-        files = self._read_head()
-        return self._describe(files, Base(files.commit, START))
+    def submit_start(self, commit: str) -> Submission:
+        """Return a commit of this folder, to be compared with itself."""
+        return self._describe(replace(self._read_head(), commit=commit), Base(commit, START))
 
     def submit(self, request: CheckRequest, launch: Start, claims: Sequence[Claim] = ()) -> Submission:
         """Return the files as they are now. Without a recorded start, the work began at the agent's `launch`."""
@@ -74,35 +72,34 @@ class AgentFolder:
         self.fetch_predecessors(request)
         bases = Bases(git, request, files, starts, start)
         plan_base = bases.find_plan_base()
-        earlier = EarlierWork(
+        kept = bases.find_kept_start()
+        step = read_step(
             git,
-            request,
+            request if plan_base else replace(request, is_last_step=False),
             repository=self.repository,
-            head=files.commit,
-            start=plan_base.commit if plan_base else start.head,
+            commit=files.commit,
+            plan_base=plan_base or Base(start.head, START),
+            beginnings=[*bases.find_forks(), *kept],
+            attempts=list_attempts(claims, request.todo_id),
             drafts=self._list_drafts(request, starts),
         )
-        own = bases.find_own(earlier.list_merged(), claims)
-        whole_plan = plan_base if request.is_last_step else None
-        if whole_plan and (paths := earlier.find_foreign(own.base.commit)):
-            warnings.append(warn_of_foreign(paths, since=whole_plan.name))
+        if not step.is_whole_plan:
+            step = replace(step, reference=bases.find_reference(step.base))
 
         if files.commit != files.head:
-            committed = commit_files(git, tree, git.independent([*list_tips(git, files), *own.merged]), request)
+            parents = git.independent([*list_tips(git, files), *kept, *step.merged])
+            committed = commit_files(git, tree, parents, request)
             files = replace(files, commit=committed.commit)
+            step = replace(step, commit=committed.commit)
             warnings += committed.warnings
         if request.kind == "completion":
-            self._keep(request, files.commit, own.base.commit)
-        unmerged = earlier.list_unmerged()
+            self._keep(request, files.commit, step.base.commit)
+        assert step.earlier
+        unmerged = step.earlier.list_unmerged()
         return replace(
-            self._describe(files, own.base),
-            reference=whole_plan or bases.find_reference(own.base),
-            is_whole_plan=bool(whole_plan),
-            is_untouched=tree == git.tree_of(start.commit) and earlier.is_empty,
-            has_own_work=tree != git.tree_of(own.base.commit),
-            joins_work=tree not in map(git.tree_of, own.parts),
-            has_untested_predecessor=not (whole_plan or earlier.is_tested),
-            earlier=earlier,
+            self._describe(files, step.base),
+            **vars(step),
+            is_untouched=tree == git.tree_of(start.commit) and step.earlier.is_empty and not step.has_own_work,
             merge_command=write_merge_command(files, unmerged, request.title or ""),
             patch_command=self._describe_patch(files.commit, unmerged),
             new_ignored=self._list_new_ignored(request, claims),

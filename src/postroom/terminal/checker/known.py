@@ -13,9 +13,8 @@ from postroom.terminal.checker.launch import Launch
 
 def describe_check(launch: Launch, git: Repository, commit: str) -> KnownCheck:
     """Return what any check of this repository has seen on a commit, or on its newest ancestor."""
-    recipe = Recipe.of(Project(check=launch.command, directory=launch.subfolder))
-    [check] = recipe.checks
-    last = History(Path(launch.sandbox.data), git.folder, recipe).find_last_verdict(check.name, git, commit)
+    history, check = _open_history(launch, git)
+    last = history.find_last_verdict(check, git, commit)
     if not last:
         return KnownCheck(command=launch.shown_command)
     return KnownCheck(
@@ -24,3 +23,15 @@ def describe_check(launch: Launch, git: Repository, commit: str) -> KnownCheck:
         failing=len(last.old_failures),
         known_failures=[name[:MAX_NAME] for name in last.old_failures[:MAX_PATHS]],
     )
+
+
+def has_verdict_on(launch: Launch, git: Repository, commit: str) -> bool:
+    history, check = _open_history(launch, git)
+    return history.read(check, git.tree_of(commit)).has_verdict
+
+
+def _open_history(launch: Launch, git: Repository) -> tuple[History, str]:
+    """Return the history, and the name that the command has in it."""
+    recipe = Recipe.of(Project(check=launch.command, directory=launch.subfolder))
+    [check] = recipe.checks
+    return History(Path(launch.sandbox.data), git.folder, recipe), check.name

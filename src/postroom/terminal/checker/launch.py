@@ -29,6 +29,8 @@ if TYPE_CHECKING:
 
 CHECKER_MODULE = "postroom.terminal.checker.process"
 TIMEOUT_S = 60
+FIRST_RUN_LIMIT_S = 4 * 3600
+"""Later runs are limited by the duration of an earlier one."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,8 +43,8 @@ class CheckOptions:
     templates: Templates = field(default_factory=Templates)
     own_prepare: str = ""
     """`--prepare` with the agent's own values, if it has a worktree in which to run that."""
-    checks_start: bool = False
-    """Run the command at once, so that the first claims in the repository know its result."""
+    checks_start: bool = True
+    """Run the command at once. In a team, only the lead does that."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,6 +66,8 @@ class Launch(CheckOptions):
     at_once: int
     """How many checks the machine runs at a time."""
     agent: str = ""
+    terminal: str = ""
+    """The device on which the user sees the agent. In tmux, a message from the daemon shows there instead."""
 
     @property
     def shown_command(self) -> str:
@@ -104,10 +108,11 @@ def start_checker(
         subfolder="/".join(Path.cwd().relative_to(git.folder).parts),
         head=git.resolve("HEAD"),
         time=int(time.time()),
-        sandbox=replace(sandbox, command_limit_s=options.timeout_s or sandbox.command_limit_s),
+        sandbox=replace(sandbox, command_limit_s=options.timeout_s or FIRST_RUN_LIMIT_S),
         secrets=configuration.environment.secrets | find_in_command(options.command) | options.templates.secrets,
         at_once=max(1, (os.cpu_count() or 1) // 2),
         agent=agent,
+        terminal=os.ttyname(2) if os.isatty(2) and "TMUX" not in os.environ else "",
     )
     log = data_folder() / "checkers" / f"{agent}.log"
     log.parent.mkdir(0o700, parents=True, exist_ok=True)

@@ -8,7 +8,9 @@ import logging
 import os
 import threading
 import time
+from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from itertools import pairwise
 from logging.handlers import RotatingFileHandler
 from pathlib import Path
@@ -31,6 +33,7 @@ from postroom.terminal.checker.jobs import Jobs
 from postroom.terminal.checker.launch import Launch
 from postroom.terminal.checker.running import CheckRunner
 from postroom.terminal.checker.secrecy import RedactingFormatter
+from postroom.terminal.checker.start_check import StartCheck
 from postroom.terminal.checker.turns import TurnChecks
 
 POLL_S = 20
@@ -59,7 +62,7 @@ class Checker:
         self._turns = None
         if launch.checks_turns:
             self._turns = TurnChecks(self._connection, self._jobs, find_folder=self._find_folder)
-        self._start = AgentFolder(self._home.folder).submit_start() if launch.checks_start else None
+        self._start = StartCheck(launch, self._connection, self._jobs, self._find_folder(launch.root))
 
     def run(self) -> None:
         listener = threading.Thread(target=self._listen, daemon=True)
@@ -102,34 +105,19 @@ class Checker:
         self._answers.follow(duties.requests)
         wanted = list(self._answers.submissions.values())
         if self._turns:
-            try:
-                self._turns.follow(duties)
-            except Exception as error:  # the completions of todos still need this process
-                if is_daemon_away(error):
-                    raise
-                logger.exception("a turn is not checked")
-                self._turns.submission = None
-            if self._turns.submission:
-                wanted.append(self._turns.submission)
-        self._follow_start()
-        if self._start:
-            wanted.append(self._start)
+            self._follow_aside(self._turns, partial(self._turns.follow, duties))
+        self._follow_aside(self._start, self._start.follow)
+        wanted += [aside.submission for aside in (self._turns, self._start) if aside and aside.submission]
         self._jobs.keep_only(wanted)
 
-    def _follow_start(self) -> None:
-        """The check of the starting commit leaves its result in the history, where each claim finds it."""
-        if self._start is None:
-            return
+    def _follow_aside(self, aside: TurnChecks | StartCheck, follow: Callable[[], None]) -> None:
         try:
-            result = self._jobs.result_of(self._start)
-        except Exception:  # the completions of todos still need this process
-            logger.exception("the starting commit is not checked")
-            self._start = None
-            return
-        if result:
-            if result.obstacle:
-                self._connection.record_problem(result.obstacle)
-            self._start = None
+            follow()
+        except Exception as error:  # the completions of todos still need this process
+            if is_daemon_away(error):
+                raise
+            logger.exception("a turn or the starting commit is not checked")
+            aside.submission = None
 
     def _find_folder(self, directory: str | None = None) -> AgentFolder:
         """Return the worktree from which the agent has called, or in which it works. No other clone counts."""

@@ -11,23 +11,22 @@ from pathlib import Path
 from postroom.checking.local_copy.copy import LocalCopy
 from postroom.checking.local_copy.folder import OnProgress, lock_local_folder, take_turn_to_test
 from postroom.checking.local_copy.sharing import is_kept_apart
+from postroom.checking.steps.check import StepResult, check_step, find_failure
 from postroom.checking.verify.causes import find_cause
 from postroom.checking.verify.change_check import ChangeToCheck, check_change
-from postroom.checking.verify.earlier.work import Loss
+from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.execution.hangs import hang_limit_s
 from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.mutation import find_sources
 from postroom.checking.verify.outcome import Cause, Outcome
 from postroom.checking.verify.recipes.project import Project
 from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.reporting.report import ChangeReport
 from postroom.checking.verify.runs import REASONS, Tree
 from postroom.core.check_requests import MARKER, CheckProgress
-from postroom.core.work import SuiteCounts
 from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
 from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.model import CommandResult
+from postroom.terminal.checker import without_tests
 from postroom.terminal.checker.launch import Launch
 from postroom.terminal.checker.pauses import PAUSES_S, pause_repeatedly
 from postroom.terminal.checker.submission import Submission
@@ -41,31 +40,17 @@ logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, kw_only=True)
-class Result:
-    """What the runs on a submission have shown."""
+class Result(StepResult):
+    """What the runs in a copy of the agent's folder have shown. A turn without a failure has no outcome."""
 
-    outcome: Outcome | None = None
-    """None if nothing had to run, or if a turn has no failure."""
-    report: ChangeReport | None = None
-    cause: Cause | None = None
-    obstacle: str = ""
-    """Why there is no verdict."""
-    is_expected_to_work: bool = False
-    """There is no verdict, although the command has worked here, or only lacks a port that another process holds."""
     may_be_temporary: bool = False
     """A later run may show more, since a neighbour may hold a port or a database."""
-    needs_ignored: bool = False
-    """The tests fail without the ignored files that were made during the work."""
-    counts: SuiteCounts | None = None
-    losses: list[Loss] | None = None
-    """What is gone of earlier steps. Both are known only if there is no new failure."""
+    was_cut_off: bool = False
+    lacks_tests: bool = False
+    """There is no verdict in a project without tests, and the user has agreed to that."""
     warnings: list[str] = field(default_factory=list)
     own_prepare: str = ""
     """For a failure, the command that gives the agent a database like that of the check."""
-
-    @property
-    def blames_change(self) -> bool:
-        return self.outcome is Outcome.FAILED or self.cause is Cause.CHANGE
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -107,18 +92,7 @@ class CheckRunner:
                 result = self._run_once(submission, is_cancelled, show)
                 if not result.may_be_temporary:
                     break
-        self._remember(result)
         return result
-
-    def _remember(self, result: Result) -> None:
-        if result.outcome is Outcome.NO_VERDICT:
-            if result.may_be_temporary and not result.is_expected_to_work:
-                self._record.add_wait_in_vain(_without_base(result.obstacle, result.report))
-        elif result.outcome is Outcome.FAILED:
-            self._record.add_verdict(is_about_code=True)
-        elif result.report:
-            sources = find_sources([file.path for file in result.report.lines])
-            self._record.add_verdict(is_about_code=bool(sources))
 
     def _run_once(self, submission: Submission, is_cancelled: Callable[[], bool], show: OnProgress) -> Result:
         launch = self._launch
@@ -131,7 +105,8 @@ class CheckRunner:
             with take_turn_to_test(
                 folder, root, while_waiting=show, at_once=launch.at_once, agent=launch.agent, is_apart=is_apart
             ) as say:
-                ends_at = self._record.estimate_end()
+                duration_s = self._record.read_duration()
+                ends_at = time.time() + duration_s if duration_s else None
                 say(ends_at)
                 show(CheckProgress(state="running", ends_at=ends_at))
                 return self._check_in(folder, submission, is_cancelled)
@@ -144,10 +119,9 @@ class CheckRunner:
             without = run.result
             run = self._check_copy(folder, submission, is_cancelled, omit=())
             if run.result.outcome is Outcome.PASSED or (without.blames_change and not run.result.blames_change):
-                run = replace(run, result=replace(run.result, needs_ignored=True))
-        findings = run.result.report.findings if run.result.report else []
-        is_lasting = not (run.result.may_be_temporary or any(finding.kind == "other_server" for finding in findings))
-        if run.result.outcome and run.result.outcome.is_accepted and is_lasting:
+                findings = [*run.result.findings, Finding.about("ignored_files", submission.new_ignored)]
+                run = replace(run, result=replace(run.result, findings=findings))
+        if run.result.outcome and run.result.outcome.is_accepted and not run.result.may_be_temporary:
             self._last_pass = run
         duration_s = time.monotonic() - started_at
         logger.info(
@@ -186,14 +160,14 @@ class CheckRunner:
         return replace(verifier, shell=shell, check_limit_s=self._find_limit_s(verifier, submission))
 
     def _find_limit_s(self, verifier: Verifier, submission: Submission) -> int | None:
-        """Return when a run counts as hanging. The duration of a commit before the work may be long out of date."""
+        """Return when a run counts as hanging. Before the first verdict, only the launch's limit applies."""
         if self._launch.timeout_s:
             return None
         assert verifier.history
         [check] = verifier.recipe.checks
         git = Repository(submission.root)
-        last = verifier.history.find_last_verdict(check.name, git, submission.commit, since=submission.reference.commit)
-        usual_s = max(self._longest_pass_s, last.duration_s if last else 0)
+        last = verifier.history.find_last_verdict(check.name, git, submission.commit)
+        usual_s = max(self._longest_pass_s, last.duration_s if last else 0) or self._record.read_duration()
         return hang_limit_s(usual_s, may_build_more=True) if usual_s else None
 
     def _log_run(self, kind: str, text: str) -> None:
@@ -206,78 +180,46 @@ class CheckRunner:
             logger.info("Ran %s, %s: %s", self._tree, REASONS[self._tree], text)
 
     def _check(self, verifier: Verifier, submission: Submission) -> Result:
-        change = ChangeToCheck(submission.commit, submission.base)
-        since_reference = ChangeToCheck(submission.commit, submission.reference)
         reported = ChangeToCheck(submission.commit, submission.reported_base)
+        verifier = replace(verifier, other_side=verifier.find_earlier(submission.reference.commit))
         checked = replace(check_change(verifier, reported), doubt="installed")
         [command] = [result.command for result in checked.verification.results.values()]
-        outcome = checked.judge().outcome
-        if outcome.is_accepted:
+        if checked.judge().outcome.is_accepted:
             self._longest_pass_s = max(command.duration_s, self._longest_pass_s)
-
-        if outcome is not Outcome.PASSED:
-            assessments = []
-            for comparison in dict.fromkeys([since_reference, change]):
-                compared = checked if comparison == reported else replace(checked, change=comparison)
-                assessment = compared.judge()
-                if assessment.outcome is Outcome.FAILED:
-                    own_prepare = self._launch.own_prepare
-                    return Result(outcome=Outcome.FAILED, report=assessment.report(), own_prepare=own_prepare)
-                assessments.append(assessment)
-            if submission.wants_evidence and assessments[0].cause is Cause.SHARED_STATE:  # a merged base has no history
-                return self._explain_no_verdict(assessments[0].report(), command, verifier, submission)
+        check = check_step if submission.wants_evidence else find_failure
+        result = Result(**vars(check(submission, checked) or StepResult()), was_cut_off=command.was_cut_off)
+        if result.outcome is Outcome.FAILED:
+            return replace(result, own_prepare=self._launch.own_prepare)
         if not submission.wants_evidence:
             return Result()
-
-        assessment = checked.examine()
-        report = assessment.report()
-        if report.outcome is Outcome.PASSED and submission.has_untested_predecessor:  # its code may never load
-            assessment = replace(check_change(verifier, since_reference), doubt="installed").examine()
-        if assessment.blindness and assessment.blindness == assessment.obstacle:
-            is_expected_to_work = self._record.has_seen_code and _has_worked(verifier, submission)
-            return Result(
-                outcome=Outcome.NO_VERDICT,
-                report=report,
-                cause=assessment.cause,
-                obstacle=assessment.obstacle,
-                is_expected_to_work=is_expected_to_work,
-            )
-        if report.outcome is Outcome.NO_VERDICT:
-            return self._explain_no_verdict(report, command, verifier, submission)
-        may_be_temporary = report.outcome is Outcome.OLD_FAILURES and bool(_find_port_error(report, command))
-        return Result(
-            outcome=report.outcome,
-            report=report,
-            may_be_temporary=may_be_temporary,
-            counts=checked.examine().counts(),
-            losses=submission.earlier.examine(checked) if submission.earlier else [],
-        )
+        if result.outcome is Outcome.NO_VERDICT:
+            return self._explain_no_verdict(result, command, verifier, submission)
+        has_busy_port = result.outcome is Outcome.OLD_FAILURES and bool(_find_port_error(result, command))
+        return replace(result, may_be_temporary=has_busy_port)
 
     def _explain_no_verdict(
-        self, report: ChangeReport, command: CommandResult, verifier: Verifier, submission: Submission
+        self, result: Result, command: CommandResult, verifier: Verifier, submission: Submission
     ) -> Result:
-        obstacle = report.obstacle
+        explanation = [line for line in result.explanation.splitlines() if result.obstacle not in line]
+        result = replace(result, explanation="\n".join(explanation))
+        if result.cause is Cause.OTHER_CODE:
+            return result
+        commits = [submission.commit, submission.reference.commit]
+        data = Path(self._launch.sandbox.data)
+        if not result.blames_change and without_tests.is_excused(data, Repository(submission.root), commits):
+            return replace(result, obstacle="the project has no tests", findings=(), lacks_tests=True)
+        if result.is_blind:
+            return result
+
+        obstacle = result.obstacle
         if command.was_cut_off and command.stage == "command":
             obstacle += "; in watch mode, a command never ends"
-        port_error = _find_port_error(report, command)
+        port_error = _find_port_error(result, command)
         if port_error or command.failure:
             obstacle += f" ({port_error or find_cause(command.tail) or command.failure})"
         is_expected_to_work = bool(port_error) or _has_worked(verifier, submission)
-        is_lasting = report.cause in (Cause.CHANGE, Cause.MISSING_PROGRAM) or command.was_cut_off
-        is_worth_waiting = is_expected_to_work or not self._record.has_waited_in_vain(_without_base(obstacle, report))
-        return Result(
-            outcome=Outcome.NO_VERDICT,
-            report=report,
-            cause=report.cause,
-            obstacle=obstacle,
-            is_expected_to_work=is_expected_to_work,
-            may_be_temporary=is_worth_waiting and not is_lasting,
-        )
-
-
-def _without_base(obstacle: str, report: ChangeReport | None) -> str:
-    """A plan's last step meets the same obstacle as the others, on a base with another name."""
-    return obstacle.replace(f" on {report.base.name}", "") if report else obstacle
+        is_lasting = result.cause in (Cause.CHANGE, Cause.MISSING_PROGRAM) or command.was_cut_off
+        return replace(result, obstacle=obstacle, may_be_temporary=is_expected_to_work and not is_lasting)
 
 
 def _has_worked(verifier: Verifier, submission: Submission) -> bool:
@@ -288,9 +230,9 @@ def _has_worked(verifier: Verifier, submission: Submission) -> bool:
     return any(verifier.history.has_given_verdict(git, commit) for commit in commits)
 
 
-def _find_port_error(report: ChangeReport, command: CommandResult) -> str:
+def _find_port_error(result: Result, command: CommandResult) -> str:
     """In a repository's first check, only this error of the system tells a neighbour from a project without tests."""
-    output = "\n".join([*(finding.output for finding in report.findings), command.tail])
+    output = "\n".join([*(finding.output for finding in result.findings), command.tail])
     return find_cause("\n".join(line for line in output.splitlines() if _PORT_IS_HELD in line.lower()))
 
 

@@ -7,8 +7,8 @@ from postroom.core.check_requests import Duties, Start
 from postroom.terminal.checker.connection import Connection
 from postroom.terminal.checker.folder import AgentFolder
 from postroom.terminal.checker.jobs import Jobs
+from postroom.terminal.checker.replies import describe_failure
 from postroom.terminal.checker.submission import Submission
-from postroom.terminal.checker.verdicts import describe_failure
 
 
 class TurnChecks:

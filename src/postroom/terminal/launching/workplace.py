@@ -19,6 +19,7 @@ from postroom.core.listing import some_of
 from postroom.core.request import call, call_anonymously
 from postroom.errors import Conflict
 from postroom.sandbox.needs import Needs
+from postroom.terminal.checker import without_tests
 from postroom.terminal.checker.forecast import find_problem
 from postroom.terminal.checker.launch import CheckOptions, require_repository, start_checker
 from postroom.terminal.checker.neighbours import warn_of_neighbours
@@ -40,7 +41,8 @@ class Workplace:
         has_worktree: bool,
         env: Sequence[str] = (),
         prepare: str | None = None,
-        checks_start: bool = False,
+        checks_start: bool = True,
+        yes: bool = False,
         settings: "Settings | None",
     ) -> None:
         self._worktree_name = name if has_worktree else None
@@ -49,6 +51,7 @@ class Workplace:
         refuse_unsafe_prepare(self._git, self._templates)
         self._options = None
         if check:
+            without_tests.ask_once(self._git, yes=yes)
             limit_s = math.ceil(timeout_s) if timeout_s else None
             self._options = CheckOptions(
                 command=check.strip(), timeout_s=limit_s, checks_turns=checks_turns, checks_start=checks_start
@@ -90,10 +93,7 @@ class Workplace:
             check += f" in {Path.cwd().relative_to(self._git.folder)}/"
         say(f"{agent}'s work is checked with {check}, which runs its code with your rights, unasked.")
         if problem := find_problem(options.command, self._git, Path.cwd(), self._variables):
-            from postroom.terminal.checker.connection import Connection  # slow to load
-
-            warn(f"the check does not work: {problem}. Until it does, no work is checked.")
-            Connection(launch).record_problem(problem)
+            warn(f"the check does not work: {problem}. Until it does, no todo can be done.")
         if warning := warn_of_neighbours(call("GET", "/v1/agents"), name=agent, root=self._git.folder):
             warn(f"{warning}. To keep them apart, add --worktree.")
         if options.checks_turns and not sees_turns:

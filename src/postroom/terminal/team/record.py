@@ -31,6 +31,7 @@ class TeamOptions:
     prepare: str | None
     directory: str
     """Where `postroom run` is called."""
+    check_timeout_s: int | None = None
 
 
 @dataclass(kw_only=True)

@@ -46,6 +46,8 @@ def list_run_arguments(options: TeamOptions, name: str, queue: str, command: lis
     arguments = ["--name", name, "--queue", queue, "--worktree", "--check", options.check]
     for assignment in options.env:
         arguments += ["--env", assignment]
+    if options.check_timeout_s:
+        arguments += ["--check-timeout", f"{options.check_timeout_s}s"]
     if options.prepare is not None:
         arguments += ["--prepare", options.prepare]
     return [*arguments, "--", *command]
@@ -124,7 +126,7 @@ class TeamStart:
                 arguments=list_run_arguments(team.options, name, team.queue, resume_command or self._commands[name]),
                 directory=team.options.directory,
                 variables=os.environ | {"POSTROOM_TOKEN": team.token},
-                checks_start=member is team.lead and not has_worktree,
+                checks_start=member is team.lead,
             )
         team.is_stopped = False
         team.save()

@@ -8,7 +8,7 @@ from typing import Any, Literal, TypedDict
 
 from postroom.checking.verify.evidence.model import Finding
 from postroom.core.files import write_atomically
-from postroom.core.work import SuiteCounts, select_fields
+from postroom.core.work import select_fields
 from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.config import SandboxConfig
 
@@ -106,8 +106,8 @@ class Start:
     """The fields of that todo's `Lineage`."""
     before_step: str = ""
     """The commit that earlier todos of the subject have left."""
-    known_losses: list[str] = field(default_factory=list)
-    """The warnings about lost work that the subject's last done run has ended with."""
+    reasons: dict[str, str] = field(default_factory=dict)
+    """What the subject's last done run has said about lost tests and lost work, by topic."""
     published: list[str] = field(default_factory=list)
     is_merged: bool = False
     may_decline: bool = False
@@ -304,6 +304,7 @@ class Observations:
     rounds: int = 0
     warnings: list[str] = field(default_factory=list)
     refusals: list[str] = field(default_factory=list)
+    rejections: list[str] = field(default_factory=list)
     evidence: list[Finding] = field(default_factory=list)
     review: Review | None = None
     input_tokens: int = 0
@@ -311,20 +312,6 @@ class Observations:
     output_tokens: int = 0
     cost_usd: float | None = None
     unreported_usd: float | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class StepReport:
-    """What a done run has seen of its work as a step of a plan. `Work` describes most fields."""
-
-    todo_id: str
-    base: str
-    tests: SuiteCounts | None = None
-    is_whole_plan: bool = False
-    has_predecessors: bool = False
-    lack: str = ""
-    """Which earlier steps are wholly gone."""
-    dropped: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,13 +7,14 @@ from datetime import date
 from pathlib import PurePath
 from typing import Annotated, Literal, NamedTuple
 
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from postroom.checking.verify.evidence.model import Finding, fails_check, lacks_verdict
 from postroom.core.fields import Input, Note, Time, to_datetime
+from postroom.core.work import Work
 from postroom.forges.model import Attachment
 from postroom.unattended.runners.configuration.gaps import Gap
-from postroom.unattended.runners.job import MAX_COUNT, Review, StepReport, section_key
+from postroom.unattended.runners.job import MAX_COUNT, Review, section_key
 
 Phase = Literal["prepare", "setup", "agent", "verify", "person", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]
@@ -360,6 +361,8 @@ class Progress(Input):
     rounds: Annotated[int, Field(ge=0, le=1000)] = 0
     warnings: tuple[Note, ...] = ()
     refusals: tuple[Note, ...] = ()
+    rejections: tuple[Note, ...] = ()
+    """Why the work was sent back, each time. These are stored with the todo."""
     evidence: tuple[Finding, ...] = ()
     review: Review | None = None
     input_tokens: Count = 0
@@ -388,8 +391,13 @@ class PauseRequest(Input):
 class Report(Progress):
     """How a run ended. `retry` is false if another attempt would end in the same way."""
 
+    model_config = ConfigDict(extra="ignore")  # the report of another version still has a commit and a cost
+
     outcome: Literal["done", "failed", "released", "asked"]
     note: Note = ""
     retry: bool = True
     pause: PauseRequest | None = None
-    step: StepReport | None = None
+    step_id: str = ""
+    """The todo with predecessors or dependents whose work the run has made."""
+    work: Work | None = None
+    """What a done run hands over as that step. With `asked`, the work that has no verdict."""

@@ -116,13 +116,13 @@ class RunStore:
 
         await self.db.transaction(observe)
 
-    async def finish(self, run: Run, *, outcome: str, note: str) -> None:
+    async def finish(self, run: Run, *, outcome: str, note: str, keeps_proposal: bool = False) -> None:
         """End a run and its token. Repeated failures pause the runner."""
 
         async def finish(tx: Transaction) -> None:
             ended = await tx.run("runners.finish", id=run.id, outcome=outcome, note=note)
             await tx.run("runners.remove_token", id=run.id)
-            if ended:
+            if ended and not keeps_proposal:
                 await Proposals(tx).discard(run.todo_id, run.lease_id)
             if run.taken_by:
                 return
@@ -253,7 +253,7 @@ async def _store_progress(tx: Transaction, run: Run, progress: Progress) -> bool
     """Update a locked run and the daily totals, and return whether its usage has changed."""
     stored = Usage.total([run])
     usage = _merge_usage(stored, Usage.total([progress]))
-    values = progress.model_dump(include=set(Progress.model_fields)) | vars(usage)
+    values = progress.model_dump(include=set(Progress.model_fields) - {"rejections"}) | vars(usage)
     values["rounds"] = max(progress.rounds, run.rounds)
     await tx.run("runners.observe", id=run.id, **values)
     added = dict(vars(usage - stored))

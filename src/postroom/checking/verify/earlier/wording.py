@@ -40,7 +40,3 @@ def warn(loss: Loss, *, step: str, reason: str) -> str:
     elif reason.strip():
         warning += f". The reason given: {on_one_line(reason)}"
     return warning
-
-
-def warn_of_foreign(paths: list[str], *, since: str) -> str:
-    return f"No step of the plan has made some changes since {since}: {some_of(paths)}"

@@ -107,6 +107,10 @@ class EarlierWork:
                 merged.append(step.commit)
         return merged
 
+    def describe_steps(self, commits: Sequence[str]) -> list[str]:
+        """Return the name and the author of each step that has handed over one of these commits."""
+        return [step.handover.describe() for step in self._steps.all if step.commit in commits]
+
     def list_unmerged(self) -> list[str]:
         """Return the commits that `head` should merge. Unapproved work is left out, since checks would run it."""
         steps = self._steps.list_from([step for step, loss in self._losses.items() if loss.is_unmerged])

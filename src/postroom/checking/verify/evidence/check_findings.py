@@ -6,6 +6,7 @@ from typing import Any
 
 from postroom.checking.verify.evidence.accounts import account_new_tests, account_old_tests
 from postroom.checking.verify.evidence.comparison import Comparison, TreeResult, end_of
+from postroom.checking.verify.evidence.failures import uses_old_api
 from postroom.checking.verify.evidence.linter_findings import LinterComparison
 from postroom.checking.verify.evidence.model import Finding, Kind
 from postroom.checking.verify.evidence.tally import Tally, Test
@@ -99,6 +100,28 @@ class CheckFindings:
             return [self._finding("old_tests_unobserved", paths, reason=reason, output=mixed.output)]
         is_base_red = self._base and not (self._base.result.has_passed or self._base.obstacle)
         return [self._finding("old_tests_still_fail" if is_base_red else "old_tests_fail", paths, output=mixed.output)]
+
+    def lost_tests(self, paths: Collection[str]) -> list[Finding]:
+        """Return the old tests whose removal or edit may hide a failure. `paths` are as for `previous_versions`.
+
+        A removed test that would still pass hides none. Nor does one that passes, and only had to follow a new name.
+        """
+        comparison = self._comparison
+        on_base = comparison.base_tally
+        on_head = self._head.tally
+        on_mixed = comparison.with_old_tests.tally if comparison.with_old_tests else None
+        failing = [finding for finding in self.previous_versions(paths) if finding.kind == "old_tests_fail"]
+        if not (on_base and on_head):
+            return failing
+        skipped = comparison.lost & _having(account_old_tests(comparison), "skipped")
+        gone = comparison.lost - skipped
+        if on_mixed:
+            gone = {test for test in gone if on_mixed[test].passed < on_base[test].passed}
+        if on_mixed and failing and all(uses_old_api(case.message, test_file=case.file) for case in on_mixed.unloaded):
+            changed = comparison.changed_expectations - on_base.failing
+            changed -= {test for test in changed if uses_old_api(on_mixed[test].message, test_file=test.file)}
+            failing = self._about("old_tests_fail", changed, on_mixed, output=on_mixed.messages(changed))
+        return [*self._about("gone_tests", gone, on_base), *self._about("skipped_tests", skipped, on_base), *failing]
 
     def _verdict(self) -> Finding:
         result = self._head.result

@@ -30,6 +30,11 @@ def is_missing_api(message: str, *, test_file: str = "") -> bool:
     return not is_in_source or bool(_FORWARDS.search(message))
 
 
+def uses_old_api(message: str, *, test_file: str) -> bool:
+    """Return whether a test has failed only because something that it calls is renamed, removed or deprecated."""
+    return "DeprecationWarning" in message.partition("\n")[0] or is_missing_api(message, test_file=test_file)
+
+
 def _find_innermost_file(message: str) -> str:
     """Return the project's file that is nearest to where an error was raised. Libraries' paths are not relative."""
     python_files = [before or after for before, after in _PYTHON_FRAME.findall(message)]

@@ -31,6 +31,8 @@ PAGES = (
 REVIEWS = tuple(kind for kind in get_args(Kind) if kind.startswith("review_"))
 ABOUT_PLAN = ("lost_work", "unplanned_changes")
 """These compare a step with the others of its plan, so no later check repeats or clears them."""
+LOST_TESTS = ("gone_tests", "skipped_tests", "old_tests_fail")
+"""A test has passed on the base, and no longer does in that form. An agent has to say why."""
 FAILING_REVIEW_TESTS = ("review_reproduced", "review_example")
 MAX_PATHS = 50
 MAX_NAME = 200
@@ -83,7 +85,7 @@ class Finding:
     test_source: str = ""
     """That file's content, while its test fails. Untrusted."""
     reply: str = ""
-    """What the author says about a remark. Untrusted."""
+    """What the author says about a remark, a lost test or lost work. Untrusted."""
     is_earlier: bool = False
     """Whether the remark was made about an earlier version of the change."""
     test_place: str = ""
@@ -155,6 +157,8 @@ class Finding:
         verbs = SINGULAR if self.count == 1 else PLURAL
         if self.addresses:
             return self._caption(template, fields, literal)
+        if self.reply and self.kind in LOST_TESTS:
+            return f"{template.format_map(fields | verbs)}. The reason given: {prose(on_one_line(self.reply))}"
         return template.format_map(fields | verbs)
 
     def describe_test(self, literal: Callable[[str], str] = str) -> str:

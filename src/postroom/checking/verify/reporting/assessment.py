@@ -31,6 +31,7 @@ SHOWN_TAIL_LINES = 15
 MAX_EXPLAINED_FINDINGS = 50
 _MAY_NEED_FIX = ("fails_without_fix", "unloaded_without_fix", "new_tests_unobserved")
 _TOOLS_MAY_FIX = "the old code passes with the new dependencies and settings, which may be the fix"
+_OTHER_CODE = ("other_server", "submodule_differs", "submodule_edited")
 _EXPLAINED_KINDS = (
     "old_failures",
     "new_failures",
@@ -90,17 +91,23 @@ class Assessment:
         """Why there is no verdict, as when the machine lacks the test runner. Empty with any other outcome."""
         if self.outcome is not Outcome.NO_VERDICT:
             return ""
+        if self.cause is Cause.OTHER_CODE:
+            text = "; ".join(finding.describe() for finding in self._sanitize(self._other_code))
+            return text[0].lower() + text[1:]
         comparison = self._seen.comparisons.get(self._judgement.check)
         if not comparison:
             return self.blindness
         if self.cause is Cause.SHARED_STATE:
             return self._describe_shared_state(comparison)
-        base = self._facts.change.base.name
+        change = self._facts.change
+        base = change.base.name
         for finding in self._sanitize(CheckFindings(comparison).verdict()):
             if finding.kind in ("check_killed", comparison.head.gap):
                 return finding.describe()
             if finding.kind == "check_fails" and finding.reason:
                 return f"also on {base}, {finding.reason}"
+        if change.commit == change.base.commit:
+            return "the command fails, and not only in some of its tests"
         return f"the failing checks do not pass on {base} either, so the change cannot be judged"
 
     @property
@@ -163,6 +170,13 @@ class Assessment:
             runs=self._list_runs(),
         )
 
+    def list_lost_tests(self) -> list[Finding]:
+        """Return what the author of a change that is accepted has to give a reason for."""
+        findings = []
+        for comparison in self._comparisons:
+            findings += CheckFindings(comparison).lost_tests(self._covered(comparison, self._facts.old_paths))
+        return self._sanitize(findings)
+
     def counts(self) -> SuiteCounts:
         """Sum up the tests of a change that is accepted."""
         return count_suite(
@@ -189,16 +203,24 @@ class Assessment:
     @cached_property
     def _judgement(self) -> Judgement:
         judgement = judge(self._comparisons)
+        if judgement.outcome.is_accepted and self._other_code:
+            return Judgement(Outcome.NO_VERDICT, Cause.OTHER_CODE)
         is_required_to_see = self._facts.doubt != "written"  # the user may have chosen to run only linters
         if judgement.outcome.is_accepted and is_required_to_see and self.blindness:
             return Judgement(Outcome.NO_VERDICT, Cause.OTHER)
         return judgement
+
+    @property
+    def _other_code(self) -> list[Finding]:
+        return [finding for finding in self._facts.notes if finding.kind in _OTHER_CODE]
 
     def _about_no_verdict(self) -> list[Finding]:
         """Say so, unless a check simply fails on the base too. If no test has run, a warning has the reason."""
         if self.outcome is not Outcome.NO_VERDICT:
             return []
         comparison = self._seen.comparisons.get(self._judgement.check)
+        if self.cause is Cause.OTHER_CODE:
+            return [Finding("no_verdict", reason="the tests have used other code than that of this change")]
         if comparison and comparison.head.gap:
             return [Finding("no_verdict", check=comparison.check)]
         if not comparison or self.cause is Cause.SHARED_STATE:

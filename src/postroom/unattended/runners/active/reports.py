@@ -1,6 +1,5 @@
 """What reaches the daemon from a run: its agent's proposals, and its supervisor's heartbeats and report."""
 
-from collections.abc import Sequence
 from dataclasses import asdict
 
 from pydantic_core import to_json
@@ -9,15 +8,15 @@ from postroom.checking.detect.model import FailedTrial
 from postroom.checking.review.answer import read_result
 from postroom.checking.verify.evidence.model import fails_check
 from postroom.core.auth.model import Caller, RunScope
+from postroom.core.work import Work
 from postroom.errors import Conflict, Forbidden, Invalid, PostroomError
 from postroom.programs import program_for
-from postroom.queue.todos.leases import Refusals
+from postroom.queue.checks.service import ask_person
 from postroom.queue.todos.requests import Completion, Lease, Outcome
 from postroom.unattended.runners.active.run_secrets import RunSecrets
 from postroom.unattended.runners.active.takes import Takes
 from postroom.unattended.runners.gates.model import find_plan_fault
 from postroom.unattended.runners.gates.service import Gates
-from postroom.unattended.runners.handover import describe_work
 from postroom.unattended.runners.job import ClaimState, Directive
 from postroom.unattended.runners.model import TAKE, Progress, Report, Run
 from postroom.unattended.runners.scheduling.scheduler import Scheduler
@@ -53,10 +52,6 @@ class Reports:
             return Caller(name=run.agent, role="agent", token=f"run:{run.agent}", run=scope, trusted_only=True)
         return None
 
-    async def propose(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals | None:
-        """Store a run's outcomes instead of applying them. Return None for any other caller."""
-        return [await self._propose(caller.run, outcome) for outcome in outcomes] if caller.run else None
-
     async def count_proposals(self, run_id: str) -> int:
         """Return how many outcomes a run's agent has proposed, in all its turns."""
         [run] = await self.store.find("get", id=run_id)
@@ -73,9 +68,10 @@ class Reports:
     async def progress(self, run: Run, progress: Progress) -> Directive:
         """Handle a heartbeat: renew the lease, store the observations, and return the agent's last proposal."""
         claim = await self._renew(run)
-        if any(to_json(value) != to_json(getattr(run, key)) for key, value in progress):
+        if any(to_json(value) != to_json(getattr(run, key, value)) for key, value in progress):
             await self.store.observe(run.id, progress)
             self.scheduler.announce(run.runner)
+        await self._store_rejections(run, progress)
         count, proposal = await self.store.proposal(run)
         if proposal is None:
             return Directive(claim=claim)
@@ -93,8 +89,10 @@ class Reports:
     async def finish(self, run: Run, report: Report) -> None:
         """Store the observations, then end the attempt, then the run. A repeated report does the remaining steps."""
         await self.store.observe(run.id, report, None if run.taken_by else report.pause)
+        await self._store_rejections(run, report)
         outcome, note = await self._end_attempt(run, report)
-        await self.store.finish(run, outcome=outcome, note=note)
+        may_be_accepted = outcome == "asked" and report.work is not None
+        await self.store.finish(run, outcome=outcome, note=note, keeps_proposal=may_be_accepted)
         if outcome == "done" and report.check_exit_code == 0 and not fails_check(0, report.evidence):
             FailedTrial(self.scheduler.data, run.runner).settle()
         await self.scheduler.refresh()
@@ -103,6 +101,12 @@ class Reports:
     async def release(self, run: Run, report: Report, *, note: str) -> None:
         """End a run whose verdict does not count. Its commit, its cost and a pause are kept, and no attempt is used."""
         await self.finish(run, report.model_copy(update={"outcome": "released", "note": note, "retry": True}))
+
+    async def _store_rejections(self, run: Run, progress: Progress) -> None:
+        for number, reason in enumerate(progress.rejections):
+            await self.todos.store.add_rejection(
+                run.todo_id, run.lease_id, agent=run.agent, reason=reason, number=number
+            )
 
     async def _end_attempt(self, run: Run, report: Report) -> tuple[str, str]:
         """Apply a report to the todo, and return the outcome and the note for the run."""
@@ -116,19 +120,25 @@ class Reports:
             return "stopped", report.note
         if report.outcome == "done" and await self._gates.is_planning(run):
             report = await self._ask_about_plan(run, report)
+        if report.outcome == "asked" and report.work:
+            return await self._ask_about_verdict(run, report, report.work)
         outcome = await self._outcome(run, report)
-        step = report.step if report.outcome == "done" else None
-        if step:
-            [observed] = await self.store.find("get", id=run.id)
-            work = describe_work(observed, step.todo_id, step)
-            if step.todo_id == run.todo_id:
-                outcome = Completion.of(outcome, work)
+        work = report.work if report.outcome == "done" else None
+        if work and report.step_id == run.todo_id:
+            outcome = Completion.of(outcome, work)
         [refusal] = await self.todos.leases.finish(_agent(run), [outcome])
         if refusal is not None:
             return "stopped", "its todo was taken back"
-        if step and step.todo_id != run.todo_id and (report.changed or report.check_exit_code is not None):
-            await self.store.db.run("runners.replace_work", id=step.todo_id, work=work.dump())
+        if work and report.step_id != run.todo_id and (report.changed or report.check_exit_code is not None):
+            await self.store.db.run("runners.replace_work", id=report.step_id, work=work.dump())
         return report.outcome, report.note
+
+    async def _ask_about_verdict(self, run: Run, report: Report, work: Work) -> tuple[str, str]:
+        """The agent is done, but its work has no verdict."""
+        done = await self._outcome(run, report.model_copy(update={"outcome": "done", "note": report.summary}))
+        proposal = Completion.of(done, work)
+        has_asked = await self.todos.transaction(lambda tx: ask_person(self.todos, tx, proposal, report.note))
+        return ("asked", report.note) if has_asked else ("stopped", "its todo was taken back")
 
     async def _ask_about_plan(self, run: Run, report: Report) -> Report:
         if fault := find_plan_fault(report.note):
@@ -153,7 +163,10 @@ class Reports:
             delay_s=accepted.delay_s if accepted else None,
         )
 
-    async def _propose(self, run: RunScope, outcome: Outcome) -> PostroomError | None:
+    async def propose(self, caller: Caller, outcome: Outcome) -> PostroomError | None:
+        """Store the outcome of a run's agent instead of applying it, or return why not."""
+        run = caller.run
+        assert run
         if outcome.id != run.todo_id:
             return Forbidden(f"this run may report only on todo {run.todo_id}")
         [stored] = await self.store.find("get", id=run.id)

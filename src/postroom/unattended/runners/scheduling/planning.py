@@ -7,6 +7,7 @@ from dataclasses import asdict, fields, replace
 from itertools import takewhile
 from pathlib import Path
 
+from postroom.checking.steps.lost_tests import list_reasons
 from postroom.checking.verify.evidence.model import PAGES, Finding
 from postroom.core.auth.service import new_token
 from postroom.core.ids import new_id
@@ -132,18 +133,13 @@ def _build_start(todo: Todo, decision: StartDecision, earlier: Sequence[Run], in
 
 
 def _as_step(start: Start, step: PlanStep | None, earlier: Sequence[Run]) -> Start:
+    evidence = next((run.evidence for run in reversed(earlier) if run.outcome == "done"), ())
+    start = replace(start, reasons=list_reasons(evidence))
     if not step:
         return start
     before = takewhile(lambda run: run.todo_id != step.id, earlier)
     commits = [run.commit for run in before if run.commit]
-    evidence = next((run.evidence for run in reversed(earlier) if run.outcome == "done"), ())
-    return replace(
-        start,
-        step_id=step.id,
-        lineage=asdict(step.lineage),
-        before_step=commits[-1] if commits else "",
-        known_losses=[finding.reason for finding in evidence if finding.kind == "lost_work"],
-    )
+    return replace(start, step_id=step.id, lineage=asdict(step.lineage), before_step=commits[-1] if commits else "")
 
 
 def _has_unpublished_work(earlier: Sequence[Run], published: Collection[str]) -> bool:

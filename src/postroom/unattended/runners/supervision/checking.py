@@ -109,7 +109,7 @@ class RunChecks:
         self._checked[commit] = CheckedChange(change, self._verifier, verification)
         if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")
-            alone = self._check(commit, keep_edits=True, instruments={})
+            alone = self._check(commit, keep_edits=True, instruments={}, base=self._base_of(commit).commit)
             return replace(verification, edits=alone.edits)
         return verification
 
@@ -186,7 +186,7 @@ class RunChecks:
         kinds = {finding.kind for finding in advised}
         return [finding for finding in own_part.examine().evidence() if finding.kind in kinds]
 
-    def _check(self, commit: str, *, keep_edits: bool, instruments: Instruments, base: str = "") -> Verification:
+    def _check(self, commit: str, *, keep_edits: bool, instruments: Instruments, base: str) -> Verification:
         tree = self._verifier.git.tree_of(commit)
         result = self._checked_ahead.pop(tree, None)
         if result and not (keep_edits and result.edits):

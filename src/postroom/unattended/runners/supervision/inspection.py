@@ -1,30 +1,24 @@
 """Inspect finished work for what its author should fix or explain before a person reviews it."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
 from postroom.checking.leaks import Search
-from postroom.checking.verify.evidence.model import Finding, title_of
+from postroom.checking.steps.lost_tests import is_named
+from postroom.checking.verify.evidence.model import LOST_TESTS, Finding
 from postroom.checking.verify.reporting.advice import ADVICE
 from postroom.git.repository import Repository
 from postroom.unattended.runners.job import Job
 from postroom.unattended.runners.supervision.journal import Journal
 
 MAX_LEAKS = 20
-_SETTLED_BY_NAMING = ("old_tests_fail", "lost_expectations", "gone_tests", "skipped_tests")
-"""An author has no other reason to name an existing test than to say what became of it."""
 
 
 def is_explained(finding: Finding, description: str) -> bool:
-    """Whether a description names each existing test that a finding is about or, without test names, each file."""
-    if finding.tests:
-        names = [title_of(test.partition("[")[0]) for test in finding.tests]
-    else:
-        names = [path.rpartition("/")[2] for path in finding.paths]
-    if finding.kind not in _SETTLED_BY_NAMING or not names or finding.count > len(names):
+    """Whether a description names each test that has lost an expectation."""
+    if finding.kind != "lost_expectations" or finding.count > len(finding.tests):
         return False
-    return all(name and re.search(rf"(?<!\w){re.escape(name)}(?!\w)", description) for name in names)
+    return all(is_named(test, description) for test in finding.tests)
 
 
 @dataclass
@@ -41,6 +35,8 @@ class Inspector:
         remarks = self._find_leaks() if job.start.publishes else []
         told = job.task.told + [finding.topic for finding in seen]
         for finding in findings:
+            if finding.kind in LOST_TESTS:  # `step_checks.py` asks about those
+                continue
             if finding.kind in ADVICE and finding.topic not in told and not is_explained(finding, description):
                 advice = "The reviewer will read this." if job.take else ADVICE[finding.kind]
                 remarks.append(f"{finding.describe()}. {advice}\n{finding.output}".strip())

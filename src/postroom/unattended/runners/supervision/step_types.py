@@ -3,9 +3,10 @@
 from dataclasses import dataclass
 from typing import Literal
 
+from postroom.core.work import Work
 from postroom.programs import Trouble, TroubleKind
 from postroom.programs.turn import Turn
-from postroom.unattended.runners.job import Directive, Ending, Job, StepReport
+from postroom.unattended.runners.job import Directive, Ending, Job
 from postroom.unattended.runners.workspaces.workspace import Saved
 
 
@@ -35,7 +36,8 @@ class Verdict:
     note: str
     retry: bool = True
     pause: Obstacle | None = None
-    step: StepReport | None = None
+    step_id: str = ""
+    work: Work | None = None
 
 
 @dataclass(frozen=True)
@@ -148,7 +150,7 @@ class Inspected:
 
     remarks: tuple[str, ...] = ()
     has_lost_work: bool = False
-    """Whether a remark is about an earlier step's work. The author hears of each such loss, but only once."""
+    """Whether a remark is about an earlier step's work or an old test. The author hears of each such loss once."""
 
 
 Step = Prepare | AgentTurn | PersonTurn | Verify | Observe | Inspect

@@ -5,10 +5,11 @@ from contextlib import ExitStack, closing
 from dataclasses import replace
 
 from postroom.checking.review.task import describe_diff
+from postroom.checking.steps.verdict import list_failures
 from postroom.checking.verify.base_health import find_breakage
 from postroom.checking.verify.evidence.model import is_unchecked
 from postroom.checking.verify.results import digest
-from postroom.programs import ProgramResult, program_for
+from postroom.programs import ProgramResult, TroubleKind, program_for
 from postroom.programs.turn import Turn
 from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
@@ -16,7 +17,6 @@ from postroom.unattended.runners.job import Directive, Job
 from postroom.unattended.runners.supervision import briefing
 from postroom.unattended.runners.supervision.agent_workspace import describe_unsaved
 from postroom.unattended.runners.supervision.conversation import AgentConversation
-from postroom.unattended.runners.supervision.earlier_steps import EarlierSteps
 from postroom.unattended.runners.supervision.heartbeat import Heartbeat
 from postroom.unattended.runners.supervision.inspection import Inspector
 from postroom.unattended.runners.supervision.interim import InterimReports
@@ -32,6 +32,7 @@ from postroom.unattended.runners.supervision.state_machine import (
     obstructed,
     proposal_for,
 )
+from postroom.unattended.runners.supervision.step_checks import StepChecks
 from postroom.unattended.runners.supervision.step_types import (
     AgentTurn,
     Edited,
@@ -39,6 +40,7 @@ from postroom.unattended.runners.supervision.step_types import (
     Inspected,
     Observe,
     Observed,
+    Obstacle,
     PersonTurn,
     Prepare,
     Ready,
@@ -119,7 +121,7 @@ class Steps:
         self._run: PreparedRun
         self._resources = ExitStack()
         self._work_review = WorkReview(job, self.workspace, journal, self._conversation)
-        self._earlier_steps = EarlierSteps(job, self.workspace.source, journal)
+        self._step_checks = StepChecks(job, self.workspace.source, journal)
         self._pull_review: PullRequestReview | None = None
         self._interim: InterimReports
         self._screenshots: list[str] | None = None
@@ -136,6 +138,7 @@ class Steps:
             while not isinstance(step, Verdict):
                 result = self._perform(step)
                 state, step = next_step(state, result)
+                self._note_rejection(result, step)
                 if isinstance(result, TurnResult) and isinstance(step, Verdict):
                     step = self._blame_base(result, step)
                 elif isinstance(result, TurnResult) and state.before_remarks and result.has_broken_off:
@@ -145,9 +148,36 @@ class Steps:
                     )
             if step.outcome == "done":
                 self._work_review.conclude(self._run)
-                step = replace(step, step=self._earlier_steps.conclude(self._run, self._reason or step.note))
+                step = self._conclude(step)
                 self._take_screenshots()
         return step
+
+    def _note_rejection(self, result: StepResult, step: Step | Verdict) -> None:
+        """Record why an agent that was done gets another turn."""
+        if not (isinstance(step, AgentTurn) and step.feedback) or self.job.start.is_review:
+            return
+        reasons = []
+        if isinstance(result, Verified):
+            reasons = list_failures(self._observations.evidence)
+        if isinstance(result, Inspected):
+            reasons = [remark.partition("\n")[0].removeprefix("❌ ") for remark in result.remarks]
+        reason = "; ".join(reasons) or step.feedback.partition("\n\n")[2].strip().partition("\n")[0]
+        self._observations.rejections = [*self._observations.rejections, self._journal.redactor.text(reason)]
+
+    def _conclude(self, verdict: Verdict) -> Verdict:
+        """Work without a verdict becomes a draft if it is published. Otherwise a person decides, and others wait."""
+        start = self.job.start
+        if start.is_planning or start.is_review or not self._observations.commit:
+            return verdict
+        judgement = self._step_checks.conclude(self._run, self._reason or verdict.note)
+        work = judgement.work
+        has_work = self._observations.changed or start.has_unpublished_work
+        if judgement.is_refused and has_work and not (start.publishes or self.job.take):
+            question = judgement.question or f"The work of {work.agent} is not done: {work.headline}"
+            reason = f"the check gives no verdict: {work.summary}"
+            pause = Obstacle(cause=TroubleKind.CONFIGURATION, reason=reason) if judgement.question else None
+            return Verdict(outcome="asked", note=question, pause=verdict.pause or pause, work=work)
+        return replace(verdict, step_id=start.step_id, work=work) if start.step_id else verdict
 
     def save(self, message: str = "") -> Saved:
         """Commit what is in the workspace, and record the result."""
@@ -375,6 +405,9 @@ class Steps:
         elif verification.edits:
             self._journal.warn([describe_unsaved("check", verification.edits)])
         verified = run.checks.judge(commit)
+        if not verified.objection and (failure := self._step_checks.find_failure(run)):
+            self._observations.evidence = list(failure.findings)
+            verified = replace(verified, objection=failure.explanation, blames_change=True)
         return replace(verified, was_seen=self._interim.has_seen_failure(commit))
 
     def _observe(self) -> Observed | Verdict:
@@ -410,7 +443,7 @@ class Steps:
         checks = self._run.checks
         commit = str(self._observations.commit)
         findings = checks.caused_by_agent(commit, checks.gather_evidence(commit))
-        lost_work = self._earlier_steps.inspect(self._run)
+        lost_work = self._step_checks.inspect(self._run, self._reason or description)
         inspector = Inspector(self.job, self._journal, self.workspace.source)
         remarks = inspector.inspect(findings, description, seen=self._interim.seen_findings)
         if review_remarks := self._work_review.inspect(self._run, description):

@@ -1,0 +1,166 @@
+"""The one rule that turns a step's result into its todo's `work`, and says whether the todo may be done. No I/O."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import NamedTuple
+
+from postroom.checking.steps import lost_tests
+from postroom.checking.steps.check import StepResult
+from postroom.checking.steps.lost_tests import list_reasons
+from postroom.checking.steps.step import Step
+from postroom.checking.verify.earlier.wording import ask_to_restore, summarize, warn
+from postroom.checking.verify.earlier.work import Loss, list_dropped
+from postroom.checking.verify.evidence.model import ABOUT_PLAN, Finding
+from postroom.checking.verify.evidence.wording import on_one_line
+from postroom.checking.verify.outcome import Cause, Outcome
+from postroom.checking.verify.reporting.summary import list_lines
+from postroom.core.listing import some_of
+from postroom.core.work import Verdict, Work
+
+
+@dataclass(frozen=True, kw_only=True)
+class Completion:
+    """An agent's claim that a step is done."""
+
+    work: Work
+    """Where the files are, and any warnings of the caller. Without a `check`, no verdict is expected."""
+    name: str
+    """The step's ref in its plan, or its todo's id."""
+    result: str
+    told: Collection[str] = ()
+    """The topics for which the step was sent back. None of them sends it back again."""
+    reasons: Mapping[str, str] = field(default_factory=dict)
+    """What earlier attempts at the same work have answered for. See `list_reasons`."""
+    is_final: bool = False
+    """The agent cannot get another turn, so nothing is sent back only to hear its reason."""
+
+
+class Judgement(NamedTuple):
+    """A step's verdict."""
+
+    work: Work
+    findings: Sequence[Finding] = ()
+    is_refused: bool = False
+    """The todo must not be done."""
+    text: str = ""
+    """What the agent is told. The rule writes it only for a refusal with `topics`."""
+    topics: Sequence[str] = ()
+    """What the work is sent back for, if that happens only once."""
+    question: str = ""
+    """What the todo asks a person, since the cause would stop any other todo too."""
+
+
+def judge_step(step: Step, result: StepResult, completion: Completion) -> Judgement:
+    """A todo with a check is done if it has passed, has only old failures, or has changed nothing."""
+    verdict, summary = _choose_verdict(step, result)
+    work = replace(
+        completion.work, verdict=verdict, summary=summary, base=step.base.commit, is_whole_plan=step.is_whole_plan
+    )
+    is_refused = verdict == "failed" or (verdict == "unchecked" and bool(work.check))
+    losses = step.losses if result.losses is None else result.losses
+    reasons = {**step.test_reasons, **completion.reasons}
+    if not (is_refused or completion.is_final):
+        refusal = _send_back_once(work, result, losses, replace(completion, reasons=reasons))
+        if refusal:
+            return refusal
+
+    reason = on_one_line(completion.result)
+    add_reason = partial(lost_tests.add_reason, result=reason, earlier=reasons)
+    kinds = {finding.kind for finding in result.lost_tests}
+    findings = [add_reason(finding) if finding.kind in kinds else finding for finding in result.findings]
+    for loss in losses:
+        given = reasons.get(loss.describe(), reason)
+        warning = warn(loss, step=f"{completion.name} by {work.agent}", reason=given)
+        findings.append(Finding("lost_work", reason=warning, remark=loss.describe(), reply=given))
+    if step.unplanned:
+        findings.append(Finding.about("unplanned_changes", step.unplanned, base=step.reference.name))
+
+    gone = [loss for loss in losses if loss.is_whole]
+    # The steps after an incomplete one look for the same work again, and give their own warning.
+    lasting = [finding for finding in findings if finding.kind in ABOUT_PLAN and not (gone and finding.remark)]
+    work = replace(
+        work,
+        warnings=[*list_lines(findings, "warning"), *work.warnings],
+        lasting_warnings=[*list_lines(lasting, "warning"), *work.warnings],
+        dropped=list_dropped(gone),
+        test_reasons=list_reasons(map(add_reason, result.lost_tests)),
+    )
+    if is_refused:
+        return Judgement(work, findings, is_refused=True, question=_ask_person(result, work))
+    if gone:
+        work = replace(work, verdict="incomplete", summary=summarize(gone))
+    elif not any(finding.kind == "ignored_files" for finding in findings):  # a clone would not pass
+        work = replace(work, is_tested=result.outcome is Outcome.PASSED, tests=result.counts)
+    return Judgement(work, findings)
+
+
+def list_untold(losses: Iterable[Loss], completion: Completion) -> list[Loss]:
+    """Return the losses that send a step back. No agent is asked to merge work that is not approved."""
+    untold = []
+    for loss in losses:
+        is_known = loss.is_settled or loss.topic in completion.told or loss.describe() in completion.reasons
+        if loss.handover.is_trusted and not is_known:
+            untold.append(loss)
+    return untold
+
+
+def list_failures(findings: Sequence[Finding]) -> list[str]:
+    if any(finding.kind == "new_failures" for finding in findings):  # `check_fails` names the old ones too
+        findings = [finding for finding in findings if finding.kind != "check_fails"]
+    return list_lines(findings, "failure")
+
+
+def _choose_verdict(step: Step, result: StepResult) -> tuple[Verdict, str]:
+    if result.outcome is None:
+        return "unchanged", "the files are as they were when the work began, so no test has run"
+    if result.outcome is Outcome.FAILED:
+        return "failed", "; ".join(list_failures(result.findings))
+    if result.cause is Cause.CHANGE:
+        return "failed", f"the check gives a verdict without this change, and none with it: {result.obstacle}"
+    if result.outcome is Outcome.NO_VERDICT:
+        return "unchecked", result.obstacle
+
+    verdict: Verdict = "passed"
+    summary = "; ".join(list_lines(result.findings, "good"))
+    if result.outcome is Outcome.OLD_FAILURES:
+        assert result.counts
+        verdict = "old_failures"
+        summary = result.counts.describe_failures()
+    if step.has_own_work:
+        return verdict, summary
+    if step.earlier and (names := step.earlier.describe_steps(step.merged)):
+        return verdict, f"{summary}; the change only merges the work of {some_of(names)}"
+    return "unchanged", f"all of its files are earlier work; {summary}"
+
+
+def _send_back_once(work: Work, result: StepResult, losses: Sequence[Loss], completion: Completion) -> Judgement | None:
+    """Return a refusal for the lost work and the lost tests that the agent has not answered for."""
+    untold = list_untold(losses, completion)
+    settled = {*completion.told, *completion.reasons}
+    tests = lost_tests.find_unexplained(result.lost_tests, result=completion.result, settled=settled)
+    texts = []
+    if tests:
+        work = replace(work, verdict="failed", summary="; ".join(list_lines(tests, "warning")))
+        texts.append(lost_tests.ask_to_restore_tests(tests))
+    if untold:
+        work = replace(work, verdict="incomplete", summary=summarize(untold))
+        texts.insert(0, ask_to_restore(untold))
+    if not texts:
+        return None
+    # The next completion's result replaces this one, and need not name the same tests again.
+    topics = [loss.topic for loss in untold] + list(list_reasons(result.lost_tests))
+    return Judgement(work, result.findings, is_refused=True, text="\n".join(texts), topics=topics)
+
+
+def _ask_person(result: StepResult, work: Work) -> str:
+    """Return "" if the agent may be able to remove the obstacle. It may have changed the shared state itself."""
+    if result.blames_change or result.cause in (Cause.SHARED_STATE, Cause.OTHER_CODE):
+        return ""
+    remedy = "repair the command, or what it lacks, such as a service or a free port"
+    if result.cause is Cause.MISSING_PROGRAM:
+        remedy = "install the program that is missing"
+    return (
+        f"The work of {work.agent} got no verdict: {result.obstacle}\n"
+        f"Run `{work.check}` in {work.directory}, and {remedy}."
+    )

@@ -1,0 +1,84 @@
+"""Run the check on the files with which an agent starts, so that a bad command is found before any work is done."""
+
+import os
+import time
+
+from postroom.checking.verify.outcome import Outcome
+from postroom.core.files import warn_on_error
+from postroom.core.redaction import Redactor
+from postroom.core.text import printable
+from postroom.terminal.checker.connection import Connection
+from postroom.terminal.checker.folder import AgentFolder
+from postroom.terminal.checker.jobs import Jobs
+from postroom.terminal.checker.known import has_verdict_on
+from postroom.terminal.checker.launch import Launch
+from postroom.terminal.checker.running import Result
+from postroom.terminal.checker.submission import Submission
+
+FIRST_PAUSE_S = 2.0
+LONGEST_PAUSE_S = 60.0
+
+
+class StartCheck:
+    """Its verdict stays in the history, where claims find it, and where it sets the time limit of later runs.
+
+    Without a verdict, the daemon lets further todos wait. The run is then repeated until there is one.
+    """
+
+    def __init__(self, launch: Launch, connection: Connection, jobs: Jobs, folder: AgentFolder) -> None:
+        self._launch = launch
+        self._connection = connection
+        self._jobs = jobs
+        self._folder = folder
+        self._is_reported = False
+        self._pause_s = FIRST_PAUSE_S
+        self._started_at = time.monotonic()
+        self._repeat_at: float | None = None
+        self.submission: Submission | None = None
+        """What is being checked."""
+        if launch.checks_start and not has_verdict_on(launch, folder.git, launch.head):
+            self.submission = folder.submit_start(launch.head)
+
+    def follow(self) -> None:
+        """Take the next step. Raise Unavailable while the daemon is away."""
+        if self._repeat_at and time.monotonic() > self._repeat_at:
+            has_problem = self._connection.await_duties("", 0).has_problem  # any agent's verdict ends it
+            self._repeat_at = None
+            if has_problem:
+                self._begin(self._folder.read_files().commit)
+        if self.submission and (result := self._jobs.result_of(self.submission)):
+            self._finish(self.submission, result)
+
+    def _begin(self, commit: str) -> None:
+        self.submission = self._folder.submit_start(commit)
+        self._started_at = time.monotonic()
+
+    def _finish(self, submission: Submission, result: Result) -> None:
+        if result.outcome is not Outcome.NO_VERDICT or result.lacks_tests:
+            self._connection.record_problem(None)
+            self.submission = None
+            return
+        if not self._is_reported:
+            files = self._folder.read_files().commit
+            if submission.commit == self._launch.head != files:  # the tests may need uncommitted files
+                self._begin(files)
+                return
+            self._connection.record_problem(result.obstacle)
+            self._is_reported = True
+            self._write_to_terminal(result.obstacle)
+        self.submission = None
+        now = time.monotonic()
+        if not result.was_cut_off:
+            self._repeat_at = now + max(self._pause_s, now - self._started_at)
+        self._pause_s = min(2 * self._pause_s, LONGEST_PAUSE_S)
+
+    def _write_to_terminal(self, obstacle: str) -> None:
+        launch = self._launch
+        if not launch.terminal:
+            return
+        text = f"postroom: `{launch.shown_command}` gives no verdict, so todos wait: {obstacle}. See `postroom status`."
+        line = printable(Redactor(launch.secrets).text(text))
+        with warn_on_error(__name__, "cannot write to the agent's terminal"):
+            descriptor = os.open(launch.terminal, os.O_WRONLY | os.O_NOCTTY | os.O_NONBLOCK)
+            with open(descriptor, "wb", buffering=0) as terminal:
+                terminal.write(f"\r\n{line}\r\n".encode())
