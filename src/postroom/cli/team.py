@@ -13,7 +13,7 @@ from postroom.cli import background, output
 from postroom.cli.command import Command, Duration, Group, WrongUsage
 from postroom.cli.team_options import GivenOptions, choose_options, refuse_what_cannot_work
 from postroom.core.address import find_daemon
-from postroom.core.console import say
+from postroom.core.console import say, warn
 from postroom.core.version import require_same_daemon
 from postroom.errors import Conflict, Invalid, NotFound, PostroomError, TooLarge
 from postroom.terminal.checker import without_tests
@@ -21,7 +21,7 @@ from postroom.terminal.checker.launch import require_repository
 from postroom.terminal.launching import consent
 from postroom.terminal.launching.agent import find_setup_name, uses_local_daemon
 from postroom.terminal.team.record import Team, TeamOptions, find_team, lock_team
-from postroom.terminal.team.registration import NAMES, register
+from postroom.terminal.team.registration import NAMES, ask_daemon, register
 from postroom.terminal.team.start import StartReport, TeamStart, add_task, list_run_arguments
 from postroom.terminal.team.stop import stop_team
 from postroom.terminal.team.window import Window, has_tmux
@@ -118,6 +118,7 @@ def start(
         register(record)
         report = TeamStart(record, window).run()
 
+    _warn_of_problems(record)
     attach = shlex.join(window.find_attach_command())
     lines = _describe(report)
     if task is not None and not report.failed:
@@ -164,6 +165,13 @@ def _refuse_wrong_task(task: str | None) -> None:
         raise WrongUsage("the task is empty", hint='postroom team start "Add gift cards"')
     if len(task.encode()) > MAX_TASK_BYTES:
         raise TooLarge(f"a task may have at most {MAX_TASK_BYTES:,} bytes", hint="save it in a file, and name that")
+
+
+def _warn_of_problems(record: Team) -> None:
+    """By now, the lead's checker may have found that the command gives no verdict."""
+    for problem in ask_daemon("GET", "/v1/status")["problems"]:
+        if problem["kind"] == "agent" and problem["name"] == record.lead.name:
+            warn(output.clean(f"{problem['what']}: {problem['why']}. To fix it, {problem['fix']}."))
 
 
 def _describe(report: StartReport) -> list[str]:

@@ -547,7 +547,7 @@ class Simulation:
         assert work["is_tested"] == (has_run and not (files.failing or is_refused) and work["verdict"] != "incomplete")
         if is_refused:
             member.refusals += 1
-            step.may_ask = member.refusals == 3
+            step.may_ask = member.refusals >= 3 and not self.read_check(step, "answer")["topics"]
             assert (todo["blocked"] == "answer") == step.may_ask
             return
         warnings = " ".join(work["warnings"])

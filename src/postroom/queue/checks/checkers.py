@@ -212,7 +212,10 @@ class Checkers:
             return
         reason = answer.work.summary
         await TodoStore(tx).add_rejection(proposal.id, proposal.lease_id, agent=check.agent, reason=reason)
-        if question := answer.question or await _ask_about_refusals(tx, check, answer.work):
+        question = answer.question
+        if not (question or answer.topics):  # what is sent back only once asks the agent to complete again
+            question = await _ask_about_refusals(tx, check, answer.work)
+        if question:
             await ask_person(self._todos, tx, completion, question)
         else:
             [(_, queue, *_)] = await CheckStore(tx).set_work(proposal.id, proposal.lease_id, answer.work)

@@ -52,7 +52,7 @@ from {checks.current}
 where is_dead
 union all
 select agent, 'the check of ' || agent || ' gives no verdict, so todos wait', problem, null,
-       'make `' || command || '` work in the folder of ' || agent || ', or start it again with another --check', null
+       'make `' || command || '` work in the folder of ' || agent || ', or stop it (a team: postroom team stop) and start it with another --check', null
 from {checks.current}
 where problem is not null and not is_dead
 order by 1;

@@ -5,6 +5,7 @@ from dataclasses import replace
 from postroom.checking.steps.verdict import Completion, Judgement, list_failures, list_untold
 from postroom.checking.verify.causes import cut_middle
 from postroom.checking.verify.earlier.wording import summarize
+from postroom.checking.verify.evidence.model import LOST_TESTS
 from postroom.checking.verify.outcome import Cause, Outcome
 from postroom.checking.verify.reporting.advice import IS_DATA, advise
 from postroom.checking.verify.reporting.summary import list_lines
@@ -67,6 +68,7 @@ def describe_failure(result: Result, place: str) -> str:
         lines = [f"❌ {line}" for line in list_failures(result.findings)]
     elif result.cause is Cause.CHANGE:
         lines = [f"❌ the check gives a verdict without this change, and none with it: {result.obstacle}"]
+        lines += [f"❌ {finding.describe()}" for finding in result.findings if finding.kind in LOST_TESTS]
     else:
         lines = [f"There is no verdict: {result.obstacle}."]
     if result.cause in _ADVICE:

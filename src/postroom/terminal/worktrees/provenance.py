@@ -49,11 +49,11 @@ def read_records(clone: Repository) -> dict[str, WorktreeRecord]:
 
 
 def record_worktree(clone: Repository, worktree: Repository, name: str, *, has_made_branch: bool) -> None:
+    """Call this before git makes them, so that a kill cannot make the branch look like the user's."""
     record = read_records(clone).get(name) or WorktreeRecord(name=name, folder="", has_made_branch=False)
     record.folder = str(worktree.folder)
     record.has_made_branch |= has_made_branch
     record.save(clone)
-    write_atomically(worktree.own_git_dir / AGENT_FILE, name)
 
 
 def record_copy(worktree: Repository, paths: Iterable[str]) -> None:

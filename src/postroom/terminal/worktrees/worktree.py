@@ -9,13 +9,14 @@ from pathlib import Path
 
 from postroom.checking.verify.environment.installed import copy_installed, list_ignored, list_installed
 from postroom.checking.verify.environment.relocation import Relocation
+from postroom.core.files import write_atomically
 from postroom.errors import Conflict
 from postroom.git.borrowing import find_keys
 from postroom.git.files import delete, locked
 from postroom.git.limits import some_of
 from postroom.git.repository import GitError, Repository
 from postroom.git.worktree_submodules import check_out_submodules
-from postroom.terminal.worktrees.provenance import record_copy, record_worktree
+from postroom.terminal.worktrees.provenance import AGENT_FILE, record_copy, record_worktree
 
 BRANCH_PREFIX = "agent/"
 _UNFINISHED = "postroom-copying"
@@ -108,10 +109,11 @@ def _add_worktree(clone: Repository, name: str, worktree: Repository) -> None:
     except OSError as error:
         raise Conflict(f"the worktree {folder} cannot be made: {error.strerror}") from None
     try:
+        record_worktree(clone, worktree, name, has_made_branch=not has_branch)
         # Without `--force`, git refuses a folder that was deleted by hand and is still listed.
         clone.keeping_sparse()("worktree", "add", "--force", "--no-checkout", *arguments)
         (worktree.own_git_dir / _UNFINISHED).touch()
-        record_worktree(clone, worktree, name, has_made_branch=not has_branch)
+        write_atomically(worktree.own_git_dir / AGENT_FILE, name)
         _check_out(clone, worktree)
     except BaseException:
         with suppress(GitError):  # git may not have got that far
