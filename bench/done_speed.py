@@ -225,7 +225,8 @@ def measure_turns() -> None:
     rows = [["options", "both hooks, in s", "the checker's CPU, in s"]]
     for options in ([], ["--check-turns"]):
         with open_team() as team:
-            agent = team.start("ann", *options, check=CHECK)
+            agent = team.await_start(team.start("ann", *options, check=CHECK))
+            Path(team.variables["RUNS_FILE"]).unlink()
             checker = agent.find_checker()
             id = team.create("Wait until the checker has started")
             agent.claim(id)

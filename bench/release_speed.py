@@ -16,7 +16,7 @@ from releases import released_python
 from speed import TITLES, measure_throughput
 from testbed import Testbed, serve_local_postgres
 
-RELEASE = "0.8.0"
+RELEASE = "0.9.0"
 ALL_SYSTEMS = {"embedded", "daemon", "embedded-sqlite", "daemon-sqlite", "sync-sqlite"}
 SYSTEMS = benchmark.size(ALL_SYSTEMS, smoke={"daemon", "sync-sqlite"})
 JOBS = benchmark.size(20_000, smoke=200)

@@ -11,6 +11,7 @@ from statistics import median
 from tempfile import TemporaryDirectory
 
 import httpx2
+import tomlkit
 
 import benchmark
 import report
@@ -24,7 +25,7 @@ from unattended.issues.publishing.proxy import serve_proxy
 from unattended.runners.repositories import sh
 
 CURRENT = "this version"
-RELEASES = benchmark.size(["0.8.0"], smoke=["0.8.0"])
+RELEASES = benchmark.size(["0.9.0"], smoke=["0.9.0"])
 WARM_UP_ROUNDS = benchmark.size(1, smoke=0)
 IDLE_S = benchmark.size(0.5, smoke=0)
 """The pause after each measurement, in which a daemon ends its background work."""
@@ -107,6 +108,14 @@ def prepare_run(data: Path, python: str, *, bed: Testbed | None) -> Iterator[Tim
         yield measure
 
 
+def write_for_release(file: Path) -> None:
+    """Release 0.9 has no `format`, and checks as this version does only if it is told to."""
+    settings = tomlkit.parse(file.read_text())
+    del settings["format"]
+    settings["runner"][0].update(clean_check=True, evidence=True)
+    file.write_text(tomlkit.dumps(settings))
+
+
 @contextmanager
 def prepare_label(data: Path, python: str, *, gitea) -> Iterator[Timer]:
     hosted = gitea.create_repository()
@@ -137,6 +146,8 @@ def prepare_label(data: Path, python: str, *, gitea) -> Iterator[Timer]:
         proxy.intercept = observe
         polling = {"poll": True, "poll_interval_s": 3600, "repositories": [hosted.name], "require_label": True}
         configure(data, hosted, url=proxy.url, runner={"publish_to": "forge"}, **polling)
+        if python != sys.executable:
+            write_for_release(data / "postroom.toml")
         with serve(data, python=python, POSTROOM_DATABASE=url):
             yield measure
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from patience import PATIENCE_S
-from postroom.mail.delivery.tmux import locate  # the old path also works in the releases that bench/ runs
+from postroom.mail.delivery.tmux import locate
 from postroom.mail.identity.model import Agent
 from processes import until
 
