@@ -246,7 +246,7 @@ async def test_rules_are_read_again_and_applied_to_old_events(post: Post, anna: 
     assert replayed[0]["todos"] == replayed[1]["todos"] != []
     await configure(post, changed.replace("branch =", "brunch ="))
     status = await anna.request("GET", "/v1/status")
-    assert f"{post.settings.config}:11: source.rule.when: there is no brunch" in str(status["problems"])
+    assert f"{post.settings.config}:13: source.rule.when: there is no brunch" in str(status["problems"])
     [github, *_] = (await anna.http.get("/v1/sources")).json()
     assert github["last"]["decision"] == "pushes"
     assert (await send(anna, signed({"ref": "refs/heads/main"}, "push")))["todos"] == replayed[0]["todos"]

@@ -186,7 +186,7 @@ def test_a_stored_pass_blames_nobody_for_what_the_machine_has_broken(shop):
 )
 def test_a_base_from_another_environment_is_not_used(known_shop, script, variables):
     _, runs = known_shop.verify(known_shop.branch(f"{script}; touch more"), **variables)
-    assert runs == [BASE, BASE]
+    assert runs == [BASE, BASE, BASE]  # the change runs again, now past its old failure
 
 
 def test_a_stored_result_has_no_secret(shop):
@@ -266,7 +266,7 @@ def test_two_checks_that_need_the_base_at_once_wait_for_one_run(shop):
 
 def test_an_old_failure_beside_the_new_test_is_not_repeated_either(shop):
     _, runs = shop.verify(shop.branch(FIX.replace("test_cart.py", "test_a_mail.py")))
-    assert runs[2:] == ["mail sender fix", "mail sender fix"]
+    assert runs[-3:] == ["mail sender fix cart tax", "mail sender fix", "mail sender fix"]
 
 
 @pytest.mark.parametrize("option", ["", "-x"])

@@ -397,7 +397,7 @@ class Report(Progress):
     note: Note = ""
     retry: bool = True
     pause: PauseRequest | None = None
-    step_id: str = ""
+    step_id: str | None = None
     """The todo with predecessors or dependents whose work the run has made."""
     work: Work | None = None
     """What a done run hands over as that step. With `asked`, the work that has no verdict."""

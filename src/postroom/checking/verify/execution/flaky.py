@@ -72,6 +72,8 @@ def resolve_doubt(doubtful: CheckResult, plain: CheckResult) -> CheckResult:
 
 def after_repeat(first: CheckResult, second: CheckResult) -> CheckResult:
     """Like `best_of`, unless the second run has left out a failing file, as a wrapper's cache does."""
+    if first.was_stopped and second.is_runner_alone:  # only the second has shown the rest of the command
+        first = replace(first, was_stopped=False, is_runner_alone=True)
     if first.is_watched:
         return resolve_doubt(first, second)
     failed = {case.file for case in _cases(first) if case.outcome in ("failed", "error")}

@@ -107,7 +107,7 @@ def _confirm_failure(seen: Observations, name: str) -> Iterator[Run]:
         else:
             return
     checks = order[: order.index(name) + 1]  # an earlier one may be the cause
-    keeps_exit_code = not comparison.old_failures
+    keeps_exit_code = not (comparison.base and comparison.base.result.failure_names)
     yield Run(Tree.AGAIN, dict.fromkeys(checks, ()), keeps_exit_code=keeps_exit_code, number=whole_repeats)
 
 

@@ -121,6 +121,12 @@ def _run(run: Run, verifier: Verifier, facts: Facts) -> Mapping[str, CheckResult
         return verifier.verify(commit, name=run.tree, only=run.only).results
 
     results = facts.head.results
+    if run.tree is Tree.PAST_OLD_FAILURES:  # it replaces the first run, also as the base of a later change
+        going_on = verifier.past_old_failures(run.only, verifier.find_earlier(facts.changes.base))
+        measuring = replace(going_on, instruments=list_instruments(verifier, commit, facts.sources))
+        verification = measuring.verify(commit, name=run.tree, only=run.only)
+        verifier.store(commit, verification, run.only)
+        return verification.results
     if not run.keeps_exit_code:
         # A selection of tests usually lets the command go on, but nothing should follow code that was made to crash.
         whole = [name for name, files in run.only.items() if not files and results[name].has_failed_tests]

@@ -86,8 +86,10 @@ class Heartbeat:
 
     def _post(self, path: str, body: dict[str, Any]) -> Any:
         """Return the answer, or None for a refusal; raise Unavailable if a retry may succeed."""
+        # A daemon of another version must be able to read why this run ends, although it lacks some fields.
+        values = {name: value for name, value in body.items() if value not in (None, [])}
         try:
-            return self._connection(f"/v1/runs/{self._job.id}{path}", body)
+            return self._connection(f"/v1/runs/{self._job.id}{path}", values)
         except PostroomError as error:
             if type(error) in (Unavailable, PostroomError):  # the base class stands for status 500
                 raise Unavailable(str(error)) from error

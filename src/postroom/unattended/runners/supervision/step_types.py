@@ -36,7 +36,7 @@ class Verdict:
     note: str
     retry: bool = True
     pause: Obstacle | None = None
-    step_id: str = ""
+    step_id: str | None = None
     work: Work | None = None
 
 
