@@ -94,10 +94,10 @@ def test_a_test_that_a_new_setting_leaves_out_is_found_without_the_whole_base(sh
     assert starts.read_text().split() == ["slow"]
 
 
-def test_an_old_failure_costs_one_whole_run_of_each_side(shop, starts):
+def test_an_unknown_old_failure_costs_the_base_and_a_second_run_of_the_change(shop, starts):
     commit(shop, test_old="def test_old(): assert 0\n")
     assert check_change(shop, FIX + NEW_TEST, check=f"{PYTEST} && true").has_passed
-    assert starts.read_text().split() == ["slow", "slow"]
+    assert starts.read_text().split() == ["slow", "slow", "slow"]
 
 
 def test_a_test_that_fails_on_the_base_only_when_it_runs_alone_is_not_excused(shop, starts):

@@ -53,7 +53,9 @@ class Observations:
         results = dict(self.facts.head.results)
         for (tree, name), result in self.latest.items():
             if tree is Tree.PAST_OLD_FAILURES and result.is_watched and not result.has_passed:
-                results[name] = flaky.after(results[name], result)
+                # The shell explains only a failure whose exit code it has seen.
+                command = result.command._replace(refusal=result.command.refusal or results[name].command.refusal)
+                results[name] = flaky.after(results[name], replace(result, command=command))
             elif tree is Tree.AGAIN and result.hides_failure and not results[name].has_passed:
                 command = results[name].command._replace(code=0, failure=result.command.failure)
                 results[name] = replace(results[name], command=command)  # the first run has held back the exit code
