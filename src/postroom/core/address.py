@@ -13,6 +13,8 @@ from postroom.core.files import expand_path, read_text
 SOCKET = "postroom.sock"
 TERMINAL_SOCKET = "terminal.sock"
 ADMIN_TOKEN = "admin-token"
+RUN_TOKEN_PREFIX = "run-"
+"""Begins the name of the token that `postroom run` makes for its agents."""
 MAX_SOCKET_PATH = 103
 """In bytes, on macOS. Linux allows 107."""
 _SOCKET_SUBPATH = 50

@@ -40,6 +40,12 @@ select name from tokens where name = :name
 union all
 select cast(:name as text) where :name in ('admin', 'postroom');
 
+-- fragment: has_same_owner
+-- The admin shares its names with the token that `postroom run` makes for its agents.
+(agents.token = excluded.token
+ or (excluded.token = 'admin' and substr(agents.token, 1, 4) = 'run-')
+ or (agents.token = 'admin' and substr(excluded.token, 1, 4) = 'run-'));
+
 -- name: use
 -- The name becomes the caller's, unless another token has used it. A call shows that the agent has outlived its program.
 insert into agents (name, token, program, directory, adapter, address, endpoint_id, attached_at, seen_at)
@@ -47,10 +53,10 @@ values (:name, :token, :program, :directory, :adapter, :address, :endpoint_id,
         case when cast(:endpoint_id as text) is not null then {now} end,
         case when cast(:token as text) is not null then {now} end)
 on conflict (name) do update
-set token = excluded.token, program = coalesce(excluded.program, agents.program),
+set token = coalesce(agents.token, excluded.token), program = coalesce(excluded.program, agents.program),
     directory = coalesce(excluded.directory, agents.directory), seen_at = coalesce(excluded.seen_at, agents.seen_at),
     address = case when agents.endpoint_id is null then nullif(agents.address, '{}') else agents.address end
-where agents.token is null or agents.token = excluded.token;
+where agents.token is null or {agents.has_same_owner};
 
 -- name: use_free
 -- The same for a name that nobody has asked for: it must not be in use now, and be no token's either.
@@ -64,7 +70,7 @@ set token = excluded.token, program = excluded.program, directory = excluded.dir
     address = excluded.address, endpoint_id = excluded.endpoint_id, attached_at = excluded.attached_at,
     seen_at = excluded.seen_at
 where agents.token is null or (
-  agents.token = excluded.token and agents.endpoint_id is null
+  {agents.has_same_owner} and agents.endpoint_id is null
   and (agents.parked_endpoint_id is null or agents.adapter is distinct from 'tmux')
   and not exists (select 1 from agent_ids where agent = agents.name and substr(id, 1, 4) = 'pid:')
   and (coalesce(agents.program, agents.adapter) is not null or agents.seen_at < {now} - :alive_ms)

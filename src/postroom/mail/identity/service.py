@@ -7,6 +7,7 @@ import time
 from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
 
+from postroom.core.address import RUN_TOKEN_PREFIX
 from postroom.core.auth.model import Caller
 from postroom.core.auth.service import ADMIN
 from postroom.core.db import Change, Database, Transaction
@@ -106,8 +107,12 @@ class Agents:
         if caller.run:
             if name != caller.name:
                 raise Forbidden(f"this run may act only as {caller.name}", field="agent")
-        elif caller.role != "admin" and await self.store.owner(name) not in (None, caller.token):
-            raise Forbidden(f"{name} belongs to another token", field="agent")
+        elif caller.role != "admin":
+            owners = [None, caller.token]
+            if caller.token.startswith(RUN_TOKEN_PREFIX) and name != ADMIN:  # the user may start one agent in both ways
+                owners.append(ADMIN)
+            if await self.store.owner(name) not in owners:
+                raise Forbidden(f"{name} belongs to another token", field="agent")
         return name
 
     async def names_of(self, ids: Sequence[str]) -> set[str]:
