@@ -97,17 +97,18 @@ def test_gitlab(trusted, kind, attributes, more):
     assert todo_for("gitlab", body, trusted_authors=["id:2"]).trusted is trusted
 
 
-@pytest.mark.parametrize("provider", ["generic", "linear", "pagerduty", "sentry", "slack", "standard", "stripe"])
-def test_sources_without_public_authors_are_trusted_unless_set_otherwise(provider):
+@pytest.mark.parametrize("provider", ["generic", "pagerduty", "sentry", "slack", "standard", "stripe"])
+def test_a_text_that_an_outsider_may_have_written_needs_approval_unless_its_author_is_listed(provider):
     body = sample(provider)["body"]
-    assert todo_for(provider, body).trusted
-    assert not todo_for(provider, body, trusted_authors=[]).trusted
+    assert not todo_for(provider, body).trusted
+    assert todo_for(provider, body, trusted_authors=["*"]).trusted
 
 
-def test_outsiders_in_slack_and_linear_are_untrusted():
-    shared = sample("slack")["body"] | {"is_ext_shared_channel": True}
-    assert not todo_for("slack", shared).trusted
-    assert todo_for("slack", shared, trusted_authors=["U1"]).trusted
+def test_only_listed_people_in_slack_and_members_in_linear_are_trusted():
+    assert todo_for("slack", sample("slack")["body"], trusted_authors=["U1"]).trusted
+    assert not todo_for("slack", sample("slack")["body"], trusted_authors=["U2"]).trusted
+    assert todo_for("linear", sample("linear")["body"]).trusted
+    assert not todo_for("linear", sample("linear")["body"], trusted_authors=[]).trusted
     assert not todo_for("linear", {"type": "Issue", "data": {"externalUserCreatorId": "x"}}).trusted
 
 

@@ -31,6 +31,7 @@ from postroom.unattended.runners.service import Runners
 STUCK_AFTER_MS = 300_000
 """How long a todo or message may wait before it counts as a problem."""
 AGENTS = "postroom agents"
+_TO_TRUST = "  # approve it, or list its author in the source's trusted_authors"
 
 
 @dataclass
@@ -146,7 +147,7 @@ class Monitor:
                 what=f"{_count(count, 'todo')} waiting for {'an answer' if kind == 'answer' else kind} in {queue}",
                 why=withheld or (note.partition("\n")[0][:200] if kind == "answer" else title),
                 since=since,
-                fix=f"postroom todo show {id}",
+                fix=f"postroom todo show {id}" + (_TO_TRUST if kind == "approval" else ""),
                 count=count,
                 todo_id=id,
             )

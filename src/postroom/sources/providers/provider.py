@@ -29,8 +29,8 @@ class Provider:
     sign: Sign
     read: Callable[[Headers, Body], Facts]
     """Reads headers and body. Any value may be in any place."""
-    provenance: Callable[[Facts, Body], Provenance] = lambda facts, body: Provenance(actor=facts.author)
-    """Reads the evidence for trust. The default suits a provider without public authors."""
+    provenance: Callable[[Facts, Body], Provenance] = lambda facts, body: Provenance(is_public=True, actor=facts.author)
+    """Reads the evidence for trust. By default, the text may be an outsider's, as that of an error report is."""
     subject: Callable[[Facts], str] = lambda facts: ""
     """Names what an event is about, uniquely within the provider."""
     issue: Callable[[Facts, Body], IssueState] = lambda facts, body: IssueState()

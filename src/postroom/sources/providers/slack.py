@@ -1,7 +1,7 @@
 """Slack: https://docs.slack.dev/apis/events-api/"""
 
 from postroom.forges.model import Action
-from postroom.sources.model import Facts, IssueState, Provenance
+from postroom.sources.model import Facts, IssueState
 from postroom.sources.providers.provider import OWN_REPLY, Body, Headers, Provider, prose, text
 from postroom.sources.signatures import Signed, hex_sha256
 
@@ -43,11 +43,6 @@ def answer(body: Body) -> str | None:
     return None if "event" in body else text(body, "challenge")
 
 
-def provenance(facts: Facts, body: Body) -> Provenance:
-    """Read who is behind an event. Other organizations can write in a Slack Connect channel."""
-    return Provenance(is_public=body.get("is_ext_shared_channel") is True, actor=facts.author)
-
-
 def subject(facts: Facts) -> str:
     """Name the thread that a message is in, or starts."""
     thread = facts.ref or facts.item
@@ -63,7 +58,6 @@ def issue(facts: Facts, body: Body) -> IssueState:
 provider = Provider(
     sign=sign,
     read=read,
-    provenance=provenance,
     issue=issue,
     subject=subject,
     time_header="x-slack-request-timestamp",
