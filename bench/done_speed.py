@@ -129,6 +129,8 @@ def open_team(packages: int = PACKAGES, tests_s: float = TESTS_S, old_failures: 
         del team.variables["VIRTUAL_ENV"]
         team.variables["PATH"] = f"{os.path.dirname(sys.executable)}:{team.variables['PATH']}"
         team.variables["RUNS_FILE"] = str(root / "runs")
+        (root / "runs").touch()
+        team.share(root / "runs")
         with serve(team.data):
             try:
                 yield team

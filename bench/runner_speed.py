@@ -31,6 +31,7 @@ STARTS = benchmark.size(9, smoke=1)
 RUNNER = """
 [[runner]]
 name = "limited"
+sandbox = false
 queues = ["limits"]
 program = "{data}/codex"
 fallback = [{{ program = "sh", arguments = ["{data}/program"] }}]

@@ -38,6 +38,7 @@ LABEL_WITHOUT_GITEA = "The same without Gitea's time for the push and the pull r
 RUNNER = """
 [[runner]]
 name = "fixer"
+sandbox = false
 queues = ["fixes"]
 program = "sh"
 arguments = ["-c", ": > {data}/started"]

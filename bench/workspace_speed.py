@@ -26,6 +26,7 @@ until the daemon has recorded its end. Measuring or deleting the workspace comes
 RUNNER = """
 [[runner]]
 name = "{name}"
+sandbox = false
 queues = ["{name}"]
 program = "sh"
 arguments = ["-c", "date +%s.%N > {folder}/started; date +%N >> src/0/0.txt"]

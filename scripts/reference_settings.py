@@ -43,7 +43,11 @@ INIT_NOTE = (
 )
 INTERNAL = {"origin"}
 PROGRAMS_TABLE = "`[NAME]` in `programs.toml`"
-COMPUTED_DEFAULTS = {"data": "see [Files](#files)", "config": "see [Files](#files)"}
+COMPUTED_DEFAULTS = {
+    "data": "see [Files](#files)",
+    "config": "see [Files](#files)",
+    "runner.sandbox": "`true`, unless there is a `wrapper`",
+}
 SEPARATELY_VALIDATED = {"source": Source}
 BOUNDS = {"minimum": "≥", "exclusiveMinimum": ">", "maximum": "≤", "exclusiveMaximum": "<"}
 

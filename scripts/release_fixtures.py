@@ -42,6 +42,7 @@ secrets = ["fixture-secret"]
 
 [[runner]]
 name = "fixer"
+sandbox = false
 queues = ["automatic"]
 program = "sh"
 arguments = ["-c", "cat >/dev/null; echo fixed | tee fix.txt"]

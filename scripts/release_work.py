@@ -63,7 +63,7 @@ def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, te
     paint = "sed -i s/red/blue/ color.js; echo blue | tee shop.css"
     design = f"{paint}; {shlex.join(complete)} $(grep -o 'td_[0-9a-f-]*' | head -1)"
     node = subprocess.check_output(["node", "-p", "parseInt(process.versions.node)"], text=True, timeout=60).strip()
-    runner = {"program": "sh", "repository": str(clone), "base": "origin/main", "publish_to": "forge"}
+    runner = {"program": "sh", "repository": str(clone), "base": "origin/main", "publish_to": "forge", "sandbox": False}
     designer = {"name": "designer", "queues": ["designs"], "arguments": ["-c", design], "unchecked": ["*.css"]}
     designer |= dict.fromkeys(("sandbox", "check_merge", "reuse_workspace"), True)
     check = {"name": "tests", "setup": "true", "command": "sh check.sh {report}", "only": "node {files} {report}"}

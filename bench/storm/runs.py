@@ -26,6 +26,7 @@ def make_runner(folder: Path) -> str:
     return f"""
 [[runner]]
 name = "fixer"
+sandbox = false
 queues = ["repairs"]
 program = "sh"
 arguments = ["{folder}/program"]

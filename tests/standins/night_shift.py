@@ -17,6 +17,7 @@ from standins.company import open_pages
 RUNNER = """
 [[runner]]
 name = "{name}"
+sandbox = false
 queues = ["{queue}"]
 program = '{folder}/claude'
 repository = '{folder}/shop'

@@ -101,6 +101,7 @@ def test_verify(shop, row, options):
 def test_an_agent_in_a_terminal(shop, row):
     with temporary_folder() as folder, serve(Path(folder, "data")):
         team = Team(shop, Path(folder, "data"))
+        team.share(shop.parent)
         try:
             ann = team.start("ann", check=row.check)
             id = team.create("Change the cart")

@@ -13,6 +13,7 @@ from standins.forges.driver import git
 RUNNER = """
 [[runner]]
 name = "fixer"
+sandbox = false
 queues = ["inbox"]
 program = "{python}"
 arguments = ["{data}/agent.py"]

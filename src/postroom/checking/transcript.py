@@ -22,9 +22,15 @@ class Transcript(Log):
 
     def write(self, text: str) -> None:
         mode = "a" if self.has_output else "w"
-        with suppress(OSError), self.file.open(mode, encoding="utf-8", errors="replace") as file:  # only for people
+        with suppress(OSError), self.file.open(mode, encoding="utf-8", errors="replace") as file:  # no verdict needs it
             file.write(plain(text))
             self.has_output = True
+
+    def read(self) -> str:
+        """Return what this call has written."""
+        with suppress(OSError):  # it could not be written either
+            return self.file.read_text(encoding="utf-8") if self.has_output else ""
+        return ""
 
     def advise(self, advice: LoginAdvice) -> None:
         self.withheld.update(advice.withheld)

@@ -23,7 +23,10 @@ _BRANCH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
 
 def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
     if is_given and not context.resilient_parsing:
+        from postroom.terminal.checker import sandbox_consent  # slow to load
+
         consent.forget()
+        sandbox_consent.forget()
         click.echo("`postroom run` no longer starts, connects or pre-approves anything without asking.")
         context.exit()
 
@@ -45,6 +48,13 @@ def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
 @click.option(
     "--prepare", metavar="COMMAND", help="Command that makes a fresh database, in a new worktree and before each check."
 )
+@click.option(
+    "--allow",
+    metavar="HOST|PORT|PATH",
+    multiple=True,
+    help="Let the sandbox reach this host, this service of your machine, or this file or folder.",
+)
+@click.option("--no-sandbox", is_flag=True, help="Run the check and --prepare with all your rights.")
 @click.option("-y", "--yes", is_flag=True, help="Give that consent without a question, also for later launches.")
 @click.option(
     "--forget",
@@ -67,6 +77,8 @@ def run(
     worktree: bool = False,
     env: Sequence[str] = (),
     prepare: str | None = None,
+    allow: Sequence[str] = (),
+    no_sandbox: bool = False,
     checks_start: bool = True,  # no option: `team start` turns it off for the workers
 ) -> None:
     """Start an agent program that gets todos and messages.
@@ -82,6 +94,8 @@ def run(
     if executable is None:
         hint = QUOTE_CHECK if check and "--" in command else "postroom setup"
         raise NotFound(f"there is no program {command[0]} on the PATH", hint=hint)
+    if (allow or no_sandbox) and check is None and not worktree:
+        raise WrongUsage(f"{'--allow' if allow else '--no-sandbox'} needs --check or --worktree")
     workplace = None
     if check is not None or check_turns or check_timeout is not None or worktree or env or prepare is not None:
         from postroom.terminal.launching.workplace import Workplace  # slow to load
@@ -97,6 +111,8 @@ def run(
             has_worktree=worktree,
             env=env,
             prepare=prepare,
+            allow=allow,
+            wants_sandbox=not no_sandbox,
             checks_start=checks_start,
             yes=yes,
             settings=load_settings({}) if check and has_settings() else None,

@@ -67,6 +67,15 @@ class _StartCommand(Command):
     metavar="COMMAND",
     help="Command that makes a fresh database, in each new worktree and before each check.",
 )
+@click.option(
+    "--allow",
+    metavar="HOST|PORT|PATH",
+    multiple=True,
+    help="Let the sandbox reach this host, this service of your machine, or this file or folder.",
+)
+@click.option(
+    "--no-sandbox/--sandbox", default=None, help="Run the checks and --prepare with all your rights, or no longer."
+)
 @click.option("--detach", is_flag=True, help="Do not show the team's window.")
 @click.option(
     "-y",
@@ -82,6 +91,8 @@ def start(
     workers: Sequence[str],
     env: Sequence[str],
     prepare: str | None,
+    allow: Sequence[str],
+    no_sandbox: bool | None,
     detach: bool,
     yes: bool,
 ) -> None:
@@ -96,7 +107,16 @@ def start(
     if check_timeout == 0:
         raise WrongUsage("--check-timeout must be at least a second")
     timeout_s = math.ceil(check_timeout) if check_timeout else None
-    given = GivenOptions(lead=lead, workers=workers, check=check, check_timeout_s=timeout_s, env=env, prepare=prepare)
+    given = GivenOptions(
+        lead=lead,
+        workers=workers,
+        check=check,
+        check_timeout_s=timeout_s,
+        env=env,
+        prepare=prepare,
+        allow=allow,
+        no_sandbox=no_sandbox,
+    )
     may_ask = sys.stdin.isatty() and not yes
     earlier = find_team(clone.main_folder)
     options = choose_options(given, earlier.options if earlier else None, clone, may_ask=may_ask)
@@ -149,9 +169,9 @@ def stop() -> None:
 @team.command()
 @click.option("-y", "--yes", is_flag=True, help="Remove without asking.")
 def clean(yes: bool) -> None:
-    """Remove the agents' worktrees, branches, refs and check copies if their work is merged, and list what is kept.
+    """Remove the agents' worktrees, branches, refs, databases and check copies if their work is merged.
 
-    The command asks first. Without a terminal and without --yes, it only prints the list.
+    The command lists what is kept, and asks first. Without a terminal or --yes, it only prints the list.
     """
     from postroom.cli.team_clean import clean_up  # slow to load
 

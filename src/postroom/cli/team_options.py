@@ -9,14 +9,16 @@ from pathlib import Path
 
 import click
 
-from postroom.checking.local_copy.sharing import refuse_unsafe_prepare
 from postroom.checking.local_copy.templates import parse_templates
 from postroom.cli.command import WrongUsage
 from postroom.cli.run import require_valid_syntax
 from postroom.core.redaction import Redactor, find_in_command
 from postroom.errors import NotFound
 from postroom.git.repository import Repository
+from postroom.sandbox.allowances import Allowances
 from postroom.terminal.checker.forecast import find_problem
+from postroom.terminal.checker.sandbox_consent import choose_sandbox
+from postroom.terminal.launching.confining import plan_launch
 from postroom.terminal.team.record import TeamOptions
 from postroom.terminal.team.registration import NAMES
 
@@ -36,12 +38,15 @@ class GivenOptions:
     check_timeout_s: int | None = None
     env: Sequence[str]
     prepare: str | None
+    allow: Sequence[str] = ()
+    no_sandbox: bool | None = None
 
 
 def choose_options(
     given: GivenOptions, earlier: TeamOptions | None, clone: Repository, *, may_ask: bool
 ) -> TeamOptions:
     """An option that is given replaces the remembered one."""
+    allow = Allowances.parse(filter(None, given.allow)).entries  # an empty one only clears the list
     commands = _choose_commands(given, earlier, may_ask=may_ask)
     directory = os.getcwd()
     if earlier and given.check is None and os.path.isdir(earlier.directory):
@@ -55,6 +60,8 @@ def choose_options(
             prepare=given.prepare,
             directory=directory,
             check_timeout_s=given.check_timeout_s,
+            allow=allow,
+            no_sandbox=bool(given.no_sandbox),
         )
     return TeamOptions(
         commands=commands,
@@ -63,6 +70,8 @@ def choose_options(
         prepare=earlier.prepare if given.prepare is None else given.prepare,
         directory=directory,
         check_timeout_s=given.check_timeout_s or earlier.check_timeout_s,
+        allow=allow if given.allow else earlier.allow,
+        no_sandbox=earlier.no_sandbox if given.no_sandbox is None else given.no_sandbox,
     )
 
 
@@ -77,12 +86,13 @@ def refuse_what_cannot_work(options: TeamOptions, clone: Repository) -> None:
     if options.prepare is not None:
         require_valid_syntax("--prepare", options.prepare)
     templates = parse_templates(options.env, options.prepare)
-    refuse_unsafe_prepare(clone, templates)
     variables = os.environ | templates.environment
     if problem := find_problem(options.check.strip(), clone, Path(options.directory), variables):
         shown = Redactor(find_in_command(options.check)).text(options.check)
         hint = "activate the environment of your tests, or give another --check"
         raise WrongUsage(f"the check `{shown}` does not work: {problem}", hint=hint)
+    is_sandboxed = not options.no_sandbox and choose_sandbox(clone)
+    plan_launch(clone, templates, options.allow, is_sandboxed=is_sandboxed, has_worktree=True)
 
 
 def _choose_commands(given: GivenOptions, earlier: TeamOptions | None, *, may_ask: bool) -> list[list[str]]:
@@ -126,7 +136,7 @@ def _choose_program(*, may_ask: bool) -> str:
 
 
 def _ask_for_check(clone: Repository, *, may_ask: bool) -> str:
-    """No file may name the command unasked, since it runs with the user's rights."""
+    """No file may name the command unasked, since it may run with the user's rights."""
     if not may_ask:
         raise WrongUsage("a new team needs --check, with the command that runs your tests", hint=CHECK_HINT)
     from postroom.checking.configuration import configure  # slow to load
@@ -137,7 +147,7 @@ def _ask_for_check(clone: Repository, *, may_ask: bool) -> str:
     terminal = Terminal()
     command = suggest_command(clone, configure(clone, load_settings({}) if has_settings() else None), terminal)
     if command:
-        terminal.say("This command would check each agent's work, with your rights:")
+        terminal.say("This command would check each agent's work:")
         terminal.quote(command)
         if terminal.confirm("Use it?", default=True):
             return command

@@ -9,7 +9,7 @@ from pathlib import Path
 from postroom.core.files import write_atomically
 
 _ASSIGNMENT = re.compile(
-    r"""^(?P<start>\ufeff?[ \t]*(?:export[ \t]+)?(?P<name>\w+)[ \t]*(?::?=|:[ \t])[ \t]*)"""
+    r"""(?:^|(?<=\r))(?P<start>\ufeff?[ \t]*(?:export[ \t]+)?(?P<name>\w+)[ \t]*(?::?=|:[ \t])[ \t]*)"""
     r"""(?:(?P<quote>["'])(?P<quoted>(?:\\.|[^\\])*?)(?P=quote)|(?P<bare>[^\r\n]*))""",
     re.MULTILINE,
 )

@@ -7,6 +7,8 @@ from typing import NamedTuple, Self
 from urllib.parse import SplitResult
 
 WEB_PORTS = (80, 443)
+FIRST_UNPRIVILEGED_PORT = 1024
+"""A sandbox cannot listen on a lower one."""
 _ENTRY = re.compile(r"((?:\*\.)?[a-z0-9_-]+(?:\.[a-z0-9_-]+)*|\[[0-9a-f:]+\])\.?(?::(\d{1,5}))?")
 
 

@@ -267,7 +267,9 @@ class Runner(Table):
     """Whether published commits must be signed. By default, signing is tried if git has `commit.gpgSign`."""
     sign_off: bool | None = None
     """Whether published commits get a `Signed-off-by` trailer. By default, git's `format.signOff` decides."""
-    sandbox: bool = False
+    wrapper: list[str] = []
+    """Command prefix that runs setup, program and check in a sandbox or container."""
+    sandbox: bool = Field(default_factory=lambda values: not values.get("wrapper"))
     """Whether setup, program and check run in bubblewrap, without your files and with only `allow_hosts`."""
     allow_hosts: list[Annotated[str, AfterValidator(_check_host)]] = []
     """Hosts that the sandbox may reach besides the model: `NAME`, `*.NAME` or `NAME:PORT`. `init` adds to them."""
@@ -280,8 +282,6 @@ class Runner(Table):
     """Your MCP servers that the agent in the sandbox may call. They run outside it, with your rights."""
     install_tools: bool = False
     """Whether the `tools` and `services` that this machine lacks are downloaded from conda-forge."""
-    wrapper: list[str] = []
-    """Command prefix that runs setup, program and check in a sandbox or container."""
     delegate_to: list[QueueName] = []
     """Queues in which todos created by a run are trusted. In other queues, runners wait for approval."""
     at_once: Annotated[int, Field(ge=1, le=20)] = 1

@@ -83,6 +83,8 @@ class Work(Checkout):
     warnings: list[str] = field(default_factory=list)
     check: str | None = None
     """The agent's check command, if it has one."""
+    is_sandboxed: bool | None = None
+    """Whether the check runs in Postroom's sandbox. None if that was not recorded."""
     clone: str | None = None
     """The main folder of the clone, which outlasts a worktree."""
     is_uncommitted: bool = False
@@ -174,9 +176,18 @@ class Work(Checkout):
             return f"uncommitted files of {self.branch or 'a detached HEAD'}, kept as {self.commit[:12]}"
         return f"{self.branch} at {self.commit[:12]}" if self.branch else self.commit[:12]
 
+    @property
+    def confinement(self) -> str:
+        """Where the check has run, or "" if none has."""
+        if not self.check or self.is_sandboxed is None or self.verdict not in ("passed", "old_failures", "failed"):
+            return ""
+        return "in the sandbox" if self.is_sandboxed else "without the sandbox"
+
     def describe(self) -> str:
         """Return the verdict, each warning and the place, for a message."""
         lines = [f"Verdict: {self.headline}", *(f"⚠️ {warning}" for warning in self.warnings)]
+        if self.confinement:
+            lines.append(f"The check ran {self.confinement}.")
         if self.commit:
             lines.append(f"Work of {self.agent}: {self.revision}, in {self.directory}")
         return printable("\n".join(lines))

@@ -1,21 +1,17 @@
 """The built-in sandbox: what a command sees of the machine, its variables and its way out."""
 
 import json
-import marshal
 import os
 import shlex
-import socket
-import sys
-import threading
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 from typing import Any, ClassVar
 from urllib.parse import urlsplit
 
 from postroom.core.checks import TOOLS, port_of
-from postroom.core.hosts import Host
+from postroom.core.hosts import FIRST_UNPRIVILEGED_PORT, Host
 from postroom.sandbox import bubblewrap, mounts, quarantine, services
 from postroom.sandbox.conda.libraries import loader_options
 from postroom.sandbox.conversations import ConversationFolders
@@ -23,8 +19,8 @@ from postroom.sandbox.isolation import MARK, Area, Isolation, Launch, Probe, Una
 from postroom.sandbox.model import Log
 from postroom.sandbox.needs import NO_NEEDS, Needs
 from postroom.sandbox.network import Network
-from postroom.sandbox.profile import PROXY_PORT, SandboxProfile
-from postroom.sandbox.proxy import Proxy
+from postroom.sandbox.profile import SandboxProfile
+from postroom.sandbox.proxy import PYTHON, Proxy, Target
 from postroom.sandbox.registries.access import RegistryAccess
 from postroom.sandbox.registries.diagnosis import diagnose
 from postroom.sandbox.registries.trust import BUNDLE
@@ -32,13 +28,10 @@ from postroom.sandbox.tools import offer_download
 from postroom.sandbox.variables import filter_variables, proxy_variables
 from postroom.sandbox.wrapper import SHARED_SOCKET, own_folders
 
-_PYTHON = [os.path.realpath(sys.executable), "-I", "-S"]
-_ENTRY = [*_PYTHON, str(Path(__file__).with_name("entry.py"))]
-_HARNESS = [*_PYTHON, str(Path(__file__).with_name("harness.py"))]
+_HARNESS = [*PYTHON, str(Path(__file__).with_name("harness.py"))]
 READY_LIMIT_S = 60
 _PLAN = "/run/postroom/plan.json"
 _HOSTS = Path("/etc/hosts")
-_FIRST_UNPRIVILEGED_PORT = 1024
 
 
 class Sandbox(Isolation):
@@ -148,10 +141,14 @@ class Sandbox(Isolation):
         files = dict(self._registries.files)
         if gateway.bundle:
             files[BUNDLE] = gateway.bundle.encode()
-        with self._start_proxy(proxy, allowed, profile, links) as control, ExitStack() as stack:
+        forwards: dict[int | str, Target] = {}
+        for host in allowed:
+            if host.is_loopback and host.port and host.port >= FIRST_UNPRIVILEGED_PORT:
+                forwards[host.port] = host
+        in_home = self._tools.settings | {name: text.encode() for name, text in profile.files.items()}
+        with proxy.open(forwards, files=in_home, links=links) as (command, control), ExitStack() as stack:
             if conversation:
                 stack.callback(conversation.return_login)
-            command = [*_ENTRY, str(control.fileno())]
             if servers:
                 files[_PLAN] = json.dumps(self._plan(area, needs, servers, prepare_limit_s)).encode()
                 if hosts := " ".join(_hosts(needs)):
@@ -161,27 +158,7 @@ class Sandbox(Isolation):
                 prefix += stack.enter_context(bubblewrap.showing(files))
             diagnose_logins = partial(diagnose, self._registries, gateway, proxy.asked)
             state_folder = conversation.state_folder if conversation else None
-            yield Launch([*prefix, *command], variables, [control.fileno()], diagnose_logins, state_folder)
-
-    def _start_proxy(
-        self, proxy: Proxy, allowed: Sequence[Host], profile: SandboxProfile, links: dict[str, str]
-    ) -> socket.socket:
-        """Serve a command's proxy in a thread. Return the control socket for `entry.py`; closing it ends the proxy."""
-        forwarded = {}
-        for host in allowed:
-            if host.is_loopback and host.port and host.port >= _FIRST_UNPRIVILEGED_PORT:
-                forwarded[host.port] = host
-        files = self._tools.settings | {name: text.encode() for name, text in profile.files.items()}
-        request = marshal.dumps(([PROXY_PORT, *forwarded], files, links))
-        outside, inside = socket.socketpair()
-
-        def serve() -> None:
-            with suppress(OSError), outside:
-                outside.sendall(request)
-                proxy.serve(outside, list(forwarded.values()))
-
-        threading.Thread(target=serve, daemon=True).start()
-        return inside
+            yield Launch([*prefix, *command], variables, [control], diagnose_logins, state_folder)
 
     def _allowed(self, profile: SandboxProfile, needs: Needs) -> list[Host]:
         """Return the hosts that a command may reach. A service's port must never lead to the user's own database."""

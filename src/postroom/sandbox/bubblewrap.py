@@ -4,10 +4,11 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import NamedTuple
 
 from postroom.sandbox.mounts import SYSTEM, outermost
 
@@ -25,16 +26,30 @@ _CONTAINER_REMEDY = (
 _REMEDIES = {
     "/proc/sys/kernel/apparmor_restrict_unprivileged_userns": (
         "1",
-        "AppArmor restricts user namespaces. Give bwrap a profile with the rule `userns,`, "
-        "or run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0",
+        "AppArmor restricts user namespaces. To give bubblewrap a profile that allows them, run: "
+        "echo 'abi <abi/4.0>, profile bwrap {program} flags=(unconfined) {{ userns, }}' "
+        "| sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser --replace /etc/apparmor.d/bwrap",
     ),
     "/proc/sys/kernel/unprivileged_userns_clone": ("0", "Run: sudo sysctl kernel.unprivileged_userns_clone=1"),
     "/proc/sys/user/max_user_namespaces": ("0", "Run: sudo sysctl user.max_user_namespaces=15000"),
 }
 
 
+class Mount(NamedTuple):
+    """A place in the sandbox, and the option of bubblewrap that fills it."""
+
+    place: Path
+    option: list[str]
+
+
 def command(
-    *, folder: Path, read_only: Iterable[Path] = (), writable: Iterable[Path] = (), hidden: Iterable[Path] = ()
+    *,
+    folder: Path,
+    read_only: Iterable[Path] = (),
+    writable: Sequence[Path] = (),
+    hidden: Iterable[Path] = (),
+    others: Iterable[Mount] = (),
+    may_be_root: bool = False,
 ) -> list[str]:
     """Return the prefix for a command that starts in `folder`. Each path is mounted at itself.
 
@@ -42,15 +57,17 @@ def command(
     """
     words = [shutil.which("bwrap") or "bwrap", "--unshare-all", "--unshare-user", "--die-with-parent"]
     words += ["--cap-drop", "ALL", "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp", "--tmpfs", "/var/tmp"]
-    if os.getuid() == 0:
+    if os.getuid() == 0 and not may_be_root:
         words += ["--uid", str(NOBODY), "--gid", str(NOBODY)]
     hidden = list(hidden)
     read_only = _without_inner_links([*SYSTEM, _PROCESSORS, *read_only], hidden)
-    hidden = outermost(path for path in hidden if path.exists() and any(map(path.is_relative_to, read_only)))
-    mounts = [(path, ["--tmpfs"] if path.is_dir() else ["--ro-bind", os.devnull]) for path in hidden]
-    mounts += [(path, ["--ro-bind-try", str(path)]) for path in dict.fromkeys(read_only)]
-    mounts += [(path, ["--bind", str(path)]) for path in writable]
-    for place, option in sorted(mounts, key=lambda mount: len(mount[0].parts)):
+    shown = [*read_only, *writable]
+    hidden = outermost(path for path in hidden if path.exists() and any(map(path.is_relative_to, shown)))
+    mounts = list(others)
+    mounts += [Mount(path, ["--tmpfs"] if path.is_dir() else ["--ro-bind", os.devnull]) for path in hidden]
+    mounts += [Mount(path, ["--ro-bind-try", str(path)]) for path in dict.fromkeys(read_only)]
+    mounts += [Mount(path, ["--dev-bind" if path.is_relative_to("/dev") else "--bind", str(path)]) for path in writable]
+    for place, option in sorted(mounts, key=lambda mount: len(mount.place.parts)):
         words += [*option, str(place)]
     return [*words, "--chdir", str(folder)]
 
@@ -100,7 +117,7 @@ def describe_remedy() -> str:
     for file, (blocking, remedy) in _REMEDIES.items():
         with suppress(OSError):
             if Path(file).read_text().strip() == blocking:
-                remedies.append(remedy)
+                remedies.append(remedy.format(program=os.path.realpath(shutil.which("bwrap") or "/usr/bin/bwrap")))
     on_host = ". ".join(remedies)
     if any(map(os.path.exists, _CONTAINER_MARKS)):
         return f"{_CONTAINER_REMEDY}. On its host: {on_host}" if on_host else _CONTAINER_REMEDY

@@ -39,9 +39,17 @@ class ClosedPorts:
             if not ports and "refused" in match[0].lower():
                 self._has_unnamed = True
 
+    def add(self, ports: Collection[int]) -> None:
+        """Take ports that are known from elsewhere."""
+        self._ports.update(ports)
+
+    @property
+    def ports(self) -> set[int]:
+        return self._ports.difference(self._served)
+
     def describe(self, runner: str) -> str:
         """Return the cause and its remedies, or "" if no connection was refused."""
-        ports = sorted(self._ports.difference(self._served))
+        ports = sorted(self.ports)
         if not (ports or (self._has_unnamed and not self._ports)):
             return ""
         shown = [str(port) for port in ports[:MAX_PORTS]]

@@ -1,7 +1,8 @@
 """`entry.py CONTROL COMMAND…`: the first program inside a sandbox. It imports little, since every step starts it.
 
-It provisions the home, listens on loopback, passes those sockets out through the control socket, and becomes the
-command. The home is written from inside, because a link that an agent has left there must not lead anywhere else.
+It provisions the home, listens on ports and socket files, passes those sockets and the network's counters out through
+the control socket, and becomes the command. The home is written from inside, because a link that an agent has left
+there must not lead anywhere else.
 """
 
 import _socket
@@ -13,13 +14,10 @@ import sys
 def main() -> None:
     control = _socket.socket(fileno=int(sys.argv[1]))
     with open(control.fileno(), "rb", closefd=False) as request:
-        ports, files, links = marshal.load(request)
+        addresses, files, links = marshal.load(request)
     _provision_home(files, links)
-    listeners = [_socket.socket() for _ in ports]
-    for listener, port in zip(listeners, ports, strict=True):
-        listener.bind(("127.0.0.1", port))
-        listener.listen(512)
-    descriptors = b"".join(listener.fileno().to_bytes(4, sys.byteorder) for listener in listeners)
+    numbers = [*map(_listen, addresses), os.open("/proc/net/snmp", os.O_RDONLY)]
+    descriptors = b"".join(number.to_bytes(4, sys.byteorder) for number in numbers)
     control.sendmsg([b"."], [(_socket.SOL_SOCKET, _socket.SCM_RIGHTS, descriptors)])
     os.set_inheritable(control.fileno(), False)
     _restore_signals()
@@ -28,6 +26,21 @@ def main() -> None:
     except OSError as error:
         print(f"{sys.argv[2]}: {error.strerror} inside the sandbox", file=sys.stderr)
         sys.exit(127)
+
+
+def _listen(address: int | str) -> int:
+    """Return the descriptor of a socket that listens on a port of the loopback interface, or at a path."""
+    if isinstance(address, int):
+        listener = _socket.socket()
+        listener.bind(("127.0.0.1", address))
+    else:
+        os.makedirs(os.path.dirname(address), exist_ok=True)
+        if os.path.lexists(address):  # an earlier command's
+            os.unlink(address)
+        listener = _socket.socket(_socket.AF_UNIX)
+        listener.bind(address)
+    listener.listen(512)
+    return listener.detach()
 
 
 def _provision_home(files: dict[str, bytes], links: dict[str, str]) -> None:

@@ -70,6 +70,12 @@ class Contacts:
 
     reached: set[str] = field(default_factory=set)
     refused: set[str] = field(default_factory=set)
+    all_refused: set[str] = field(default_factory=set)
+    """Only a local sandbox fills this and the following, for all of its commands."""
+    has_left_network: bool = False
+    """A command has asked a name server, or addressed another machine, without the proxy."""
+    has_closed_port: bool = False
+    """A connection to a port inside was refused."""
 
     def pop_refused(self) -> list[str]:
         """Return the hosts that were refused since the last call."""
@@ -96,6 +102,8 @@ class Isolation(ABC):
     is_learning: bool = False
     """Whether every host outside this machine may be reached, so that `contacts` shows which are needed."""
     contacts: Contacts = field(default_factory=Contacts)
+    resets: Sequence[Callable[[], None]] = ()
+    """Each undoes what the last run of a check has changed outside the workspace, such as a database."""
 
     git_settings: ClassVar[Settings]
     """How commands see the repository's git configuration."""
@@ -137,6 +145,11 @@ class Isolation(ABC):
             for request in requests_of(wanted):
                 if self.config.install_tools or not request.is_implied:  # or else the service names its package
                     self.tools.provide(request, self.config, log, interruption)
+
+    def reset(self) -> None:
+        """Call this before each run of a check, and not between its `prepare` and its command."""
+        for reset in self.resets:
+            reset()
 
     @cached_property
     def tools(self) -> ToolProvider:

@@ -88,10 +88,10 @@ class Toolchains:
 def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains:
     """Find the tools on the PATH. Nothing in or around a `private` folder is taken, nor the home as a whole."""
     home = home_of(variables)
-    may_show = partial(_may_show, home=home, private=private)
+    is_harmless = partial(may_show, home=home, private=private)
     path = [Path(entry) for entry in variables.get("PATH", os.defpath).split(":") if os.path.isabs(entry)]
     path += reversed(UV.glob("*/bin", variables))
-    path = [folder for folder in dict.fromkeys(path) if may_show(folder)]
+    path = [folder for folder in dict.fromkeys(path) if is_harmless(folder)]
     toolchains = Toolchains(variables={"PATH": ":".join(map(str, path))})
 
     manager_folders = []
@@ -122,7 +122,7 @@ def find(variables: Mapping[str, str], *, private: Sequence[Path]) -> Toolchains
     for name in ("PIP_CONFIG_FILE", "UV_CONFIG_FILE"):
         with suppress(OSError, KeyError):
             wanted.update(find_certificates(Path(variables[name]).read_bytes(), variables).values())
-    toolchains.folders = outermost(filter(may_show, wanted), beside=SYSTEM)
+    toolchains.folders = outermost(filter(is_harmless, wanted), beside=SYSTEM)
     toolchains.local_mirrors = _find_local_mirrors(variables, toolchains.settings.values())
     return toolchains
 
@@ -192,10 +192,10 @@ def around(folders: Iterable[Path], variables: Mapping[str, str], *, private: Se
     """Return what to mount for folders of programs that may not be on the PATH."""
     home = home_of(variables)
     wanted = {path for folder in folders for path in list_installations(folder)}
-    return outermost((path for path in wanted if _may_show(path, home=home, private=private)), beside=SYSTEM)
+    return outermost((path for path in wanted if may_show(path, home=home, private=private)), beside=SYSTEM)
 
 
-def _may_show(place: Path, *, home: Path, private: Sequence[Path]) -> bool:
+def may_show(place: Path, *, home: Path, private: Sequence[Path]) -> bool:
     """Return whether a path exists, and a mount of it would show nothing private."""
     real = Path(os.path.realpath(place))
     if any(real.is_relative_to(path) or path.is_relative_to(real) for path in private):

@@ -1,11 +1,15 @@
 """The only way out of a sandbox: an HTTP proxy outside, on sockets that listen inside."""
 
+import marshal
+import os
 import select
 import socket
 import ssl
+import sys
 import threading
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
 from typing import TypeVar
 from urllib.parse import SplitResult, urlsplit
 
@@ -21,7 +25,7 @@ from postroom.sandbox.network import (
     read_head,
     secure,
 )
-from postroom.sandbox.profile import Relay
+from postroom.sandbox.profile import PROXY_PORT, Relay
 from postroom.sandbox.registries.gateway import Gateway
 
 MAX_CONNECTIONS = 512
@@ -33,6 +37,13 @@ _CHUNK = 256 * 1024
 _NOT_FORWARDED = ("host", "connection", "keep-alive", "proxy-connection", "proxy-authorization")
 _KEY_HEADERS = ("authorization", "x-api-key", "api-key", "x-goog-api-key")
 _Entry = TypeVar("_Entry")
+PYTHON = [os.path.realpath(sys.executable), "-I", "-S"]
+_ENTRY = [*PYTHON, str(Path(__file__).with_name("entry.py"))]
+
+Target = Host | Callable[[socket.socket], None]
+"""Where a connection from inside leads: to a host, or to a function that serves it."""
+Forwards = Mapping[int | str, Target]
+"""By the port or the socket file on which they listen inside."""
 
 
 class Proxy:
@@ -48,11 +59,45 @@ class Proxy:
         self.asked: set[Host] = set()
         """The hosts that this command has asked for."""
         self._slots = threading.BoundedSemaphore(MAX_CONNECTIONS)
+        self._counters = -1
 
-    def serve(self, control: socket.socket, forwarded: Sequence[Host]) -> None:
-        """Receive the listening sockets, the proxy's first, and serve them until the control socket is closed."""
+    @contextmanager
+    def open(
+        self, forwards: Forwards, *, files: Mapping[str, bytes], links: Mapping[str, str]
+    ) -> Iterator[tuple[list[str], int]]:
+        """Serve in a thread. Yield the words that must precede the command inside, and the descriptor that they need.
+
+        `files` and `links` are made in the sandbox's home.
+        """
+        request = marshal.dumps(([PROXY_PORT, *forwards], dict(files), dict(links)))
+        outside, inside = socket.socketpair()
+
+        def serve() -> None:
+            with suppress(OSError), outside:
+                outside.sendall(request)
+                self.serve(outside, list(forwards.values()))
+
+        threading.Thread(target=serve, daemon=True).start()
+        with inside:
+            yield [*_ENTRY, str(inside.fileno())], inside.fileno()
+
+    def read_counters(self) -> dict[str, int]:
+        """Return the kernel's counters of the sandbox's network, such as `Tcp:AttemptFails`, while it is open."""
+        if self._counters < 0:  # the sandbox has not started
+            return {}
+        lines = [line.split() for line in os.pread(self._counters, _CHUNK, 0).decode().splitlines()]
+        counters: dict[str, int] = {}
+        for (protocol, *names), (_, *values) in zip(lines[::2], lines[1::2], strict=False):
+            counters |= {protocol + name: int(value) for name, value in zip(names, values, strict=False)}
+        return counters
+
+    def serve(self, control: socket.socket, forwarded: Sequence[Target]) -> None:
+        """Receive the listening sockets, the proxy's first, and the counters. Serve until `control` is closed."""
         with ExitStack() as stack:
-            _, descriptors, _, _ = socket.recv_fds(control, 1, 1 + len(forwarded))
+            _, descriptors, _, _ = socket.recv_fds(control, 1, len(forwarded) + 2)
+            if len(descriptors) > len(forwarded) + 1:
+                self._counters = descriptors.pop()
+                stack.callback(self._close_counters)
             listeners = [stack.enter_context(socket.socket(fileno=descriptor)) for descriptor in descriptors]
             targets = dict(zip(listeners, [None, *forwarded], strict=False))
             while True:
@@ -62,7 +107,12 @@ class Proxy:
                 for listener in ready:
                     self._accept(listener, targets[listener])
 
-    def _accept(self, listener: socket.socket, target: Host | None) -> None:
+    def _close_counters(self) -> None:
+        descriptor = self._counters
+        self._counters = -1
+        os.close(descriptor)
+
+    def _accept(self, listener: socket.socket, target: Target | None) -> None:
         with suppress(OSError):
             client, _ = listener.accept()
             if self._slots.acquire(blocking=False):
@@ -70,7 +120,7 @@ class Proxy:
             else:
                 client.close()
 
-    def _answer(self, client: socket.socket, target: Host | None) -> None:
+    def _answer(self, client: socket.socket, target: Target | None) -> None:
         """Serve a connection to a forwarded port, the `target`, or else to the proxy."""
         with suppress(OSError), client, ExitStack() as stack:
             stack.callback(self._slots.release)
@@ -78,6 +128,9 @@ class Proxy:
             if not target:
                 with self._declining(client):
                     self._serve_request(client, stack)
+                return
+            if not isinstance(target, Host):
+                target(client)
                 return
             _note(self.asked, target)
             if self._gateway.serves(target):

@@ -29,8 +29,12 @@ def share_socket(data: Path) -> None:
 
 def own_folders(data: Path) -> list[Path]:
     """Return Postroom's installation, for the MCP server and the mail hook, and the folder of the shared socket."""
+    return [*list_own_installation(data), (data / SHARED_SOCKET).parent]
+
+
+def list_own_installation(data: Path) -> list[Path]:
     installation = dict.fromkeys([Path(sys.base_prefix), Path(sys.prefix), Path(__file__).parents[1]])
-    return [*(path for path in installation if not data.is_relative_to(path.resolve())), (data / SHARED_SOCKET).parent]
+    return [path for path in installation if not data.is_relative_to(path.resolve())]
 
 
 class Wrapper(Isolation):

@@ -132,7 +132,7 @@ def test_the_shell_tracked_files_and_a_worktrees_clone_count_too(clone):
 def test_files_of_the_clone_switches_and_the_ports_of_services_are_not_shared(clone):
     lines = ["A_DB=sqlite:///shop.db", "B_DB=file:./dev.db", "C_DB=data/shop.sqlite3", f"D_DB={clone.folder}/shop"]
     lines += [f"E_DB=sqlite:///{clone.folder}/a.db", "REDIS_DB=0", "RESET_DB=true", "DB_NAME= # none", "# DB=shop"]
-    (clone.folder / ".env").write_text("\n".join([*lines, "POSTGRES_PORT=5432", "PORT=0"]))
+    (clone.folder / ".env").write_text("\n".join([*lines, "POSTGRES_PORT=5432", "PORT=0", "DB=postgres"]))
     assert not any(find_shared(clone, parse_templates([], None)))
 
 
@@ -152,6 +152,15 @@ def test_a_copy_of_a_settings_file_gets_other_values_and_its_original_does_not(t
     assert copy.read_bytes() == b'export DB="shop_ann" # ours\r\nKEY="a\nPORT=1"\r\nPORT=20010\r\nOTHER=\xff\r\n'
     assert copy.stat().st_mtime_ns == original.stat().st_mtime_ns
     assert dict(read_values(original))["DB"] == "shop"
+
+
+@pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
+def test_a_settings_file_may_have_any_line_ends(tmp_path, end):
+    file = tmp_path / ".env"
+    file.write_bytes(f"A=1{end}B=2{end}".encode())
+    replace_values(file, {"B": "3"})
+    assert read_values(file) == [("A", "1"), ("B", "3")]
+    assert file.read_bytes() == f"A=1{end}B=3{end}".encode()
 
 
 @pytest.mark.parametrize("value", ["two words # and more", "postgresql:///shop?a=1&b=$2", '{"a": 1}', "it's", ""])

@@ -142,6 +142,7 @@ class Simulation:
         self.first_commit = sh(self.shop, "git rev-parse HEAD")
         self.plan_start = self.clone.read_commit(self.first_commit)
         self.team = Team(self.shop, data)
+        self.team.leave_sandbox()  # the mishaps hold the checks' port, and kill their processes
         self.gate = folder / "gate"
         """While this file exists, a check waits before it runs the tests."""
         self.members = [Member(name, can_commit=self.random.random() < 0.7) for name in ("lead", "ann", "bob")]

@@ -5,12 +5,14 @@ import os
 import shlex
 import subprocess
 import sys
+from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
 import psutil
 
 from patience import PATIENCE_S
+from postroom.sandbox import bubblewrap
 from processes import wait_until
 from unattended.runners.repositories import sh
 
@@ -24,6 +26,12 @@ class Cart(unittest.TestCase):
 BREAK = "sed -i 's/sum(prices)/max(prices)/' src/cart.py"
 COMMIT = "git add -A; git commit -qm Work"
 _END = "-- exit code "
+
+
+@cache
+def choose_sandbox():
+    """Return the option that a launch needs on a machine without a sandbox, such as a Mac."""
+    return ["--no-sandbox"] if bubblewrap.find_obstacle() else []
 
 
 def make_shop(folder):
@@ -169,6 +177,8 @@ class Team:
         self.clone = clone
         self.data = data
         self.agents = []
+        self.options = []
+        """For each launch with a check or a worktree."""
         commands = data.with_name("bin")
         commands.mkdir(exist_ok=True)
         (commands / "postroom").write_text(f'#!/bin/sh\nexec {shlex.quote(sys.executable)} -m postroom "$@"\n')
@@ -180,15 +190,25 @@ class Team:
             "POSTROOM_DATA": str(data),
         }
 
+    def share(self, folder):
+        """Let the checks of the agents that start from now on use a folder of the test's."""
+        self.options += ["--allow", str(folder)]
+
+    def leave_sandbox(self):
+        """For a test that looks at the checks' processes, or is about what they share with the user."""
+        self.options.append("--no-sandbox")
+
     def pretend_cores(self, count):
-        """Let the agents that start from now on see this many cores, of which each check takes two."""
+        """Let the agents that start from now on see this many cores."""
         startup = self.data.with_name("startup")
         startup.mkdir()
         (startup / "sitecustomize.py").write_text(f"import os\nos.cpu_count = lambda: {count}\n")
         self.variables["PYTHONPATH"] = str(startup)
 
     def start(self, name, *options, check=CHECK, folder=None):
-        options = [*options, "--check", check] if check else options
+        options = [*options, "--check", check] if check else list(options)
+        if check or "--worktree" in options:
+            options += [*self.options, *choose_sandbox()]
         self.agents.append(Agent(name, options, folder=folder or self.clone, variables=self.variables))
         return self.agents[-1]
 
@@ -204,6 +224,19 @@ class Team:
         )
         assert done.returncode == 0, done.stderr
         return done.stdout
+
+    def attempt(self, *words):
+        """Run a command that may fail, and return its process."""
+        command = [sys.executable, "-m", "postroom", *words]
+        return subprocess.run(
+            command,
+            cwd=self.clone,
+            env=self.variables,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            timeout=PATIENCE_S,
+        )
 
     def ask(self, *words):
         return json.loads(self.run(*words, "--json"))

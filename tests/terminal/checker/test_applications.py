@@ -8,7 +8,7 @@ import pytest
 
 from patience import PATIENCE_S
 from processes import wait_until
-from terminal.checker.support import CHECK, COMMIT, do_step, feature
+from terminal.checker.support import CHECK, COMMIT, choose_sandbox, do_step, feature
 from unattended.runners.repositories import sh
 
 SECRET = "s3cr3t-value-0f-the-shop"
@@ -27,10 +27,11 @@ PREPARE = 'set -a; . ./.env; rm -f "$SHOP_DB" && python migrate.py'
 
 
 @pytest.fixture
-def databases(shop, tmp_path):
+def databases(shop, team, tmp_path):
     """Their folder. The user's own is named in `.env`, and one test always fails with the database and the port."""
     folder = tmp_path / "databases"
     folder.mkdir()
+    team.share(folder)
     (folder / "shop").write_text("the user's data")
     (shop / ".env").write_text(f"SHOP_DB={folder}/shop\nPORT=3000\n")
     (shop / "migrate.py").write_text(MIGRATE)
@@ -53,7 +54,6 @@ def call(team, *words):
 def test_each_agent_and_each_check_has_its_own_database(team, databases):
     ann = team.start("ann", "--worktree", *options(databases))
     bob = team.start("bob", "--worktree", *options(databases))
-    assert "Postroom sees no other address" in ann.greeting
     assert "shares" not in ann.greeting
     database, port = ann.do("echo $SHOP_DB $PORT").split()
     assert (ann.folder / ".env").read_text() == f"SHOP_DB={database}\nPORT={port}\n"
@@ -94,6 +94,7 @@ def test_an_emptied_address_is_emptied_in_the_files_too(team, databases):
 
 def test_a_launch_whose_prepare_fails_or_hangs_shows_its_output_and_can_be_repeated(team, databases):
     launch = ["run", "--name", "ann", "--worktree", "--check", CHECK, "--env", f"API_TOKEN={SECRET}"]
+    launch += [*team.options, *choose_sandbox()]
     failed = call(team, *launch, *options(databases, "echo no server for $API_TOKEN; exit 2"), "--", "true")
     assert failed.returncode != 0
     assert "no server for [redacted]\n" in failed.stderr
@@ -120,7 +121,8 @@ def test_a_local_check_has_its_own_database_and_no_verdict_if_the_machine_fails(
     assert "could wipe your database" in unsafe.stderr
 
 
-def test_checks_that_are_kept_apart_run_side_by_side(team, tmp_path):
+def test_checks_that_are_kept_apart_run_side_by_side_without_a_sandbox(team, tmp_path):
+    team.leave_sandbox()
     team.pretend_cores(4)
     (team.data / "postroom.toml").write_text("at_once = 1")  # it limits only runs
     arrived = tmp_path / "arrived"

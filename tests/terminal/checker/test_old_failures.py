@@ -19,6 +19,7 @@ def runs(tmp_path):
 
 
 def commit_old_tests(team, runs, *, status):
+    team.share(runs.parent)
     (team.clone / "test_old.py").write_text(OLD_TESTS.format(status=status, runs=str(runs)))
     sh(team.clone, "git add .; git commit -qm Old")
 

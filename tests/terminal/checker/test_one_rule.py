@@ -62,7 +62,12 @@ class Runner:
         self._team = team
         self._script = team.data / "agent"
         runner = {"name": "fixer", "queues": ["inbox"], "program": "sh", "arguments": [str(self._script)]}
-        runner |= {"repository": str(team.clone), "fetch": False, "environment": {"PYTHONPATH": "src"}}
+        runner |= {
+            "repository": str(team.clone),
+            "fetch": False,
+            "sandbox": False,
+            "environment": {"PYTHONPATH": "src"},
+        }
         runner["check"] = check.replace("python", sys.executable)
         (team.data / "postroom.toml").write_text(tomlkit.dumps({"format": 2, "runner": [runner]}))
 
@@ -143,6 +148,7 @@ def test_files_that_were_missing_at_the_claim_count_as_deleted(team):
 
 
 def test_a_bad_command_is_reported_at_the_start_and_todos_wait_until_it_works(team, tmp_path):
+    team.share(tmp_path)
     ready = tmp_path / "ready"
     ann = team.start("ann", "--worktree", check=f"test -e {ready} && {CHECK}")
     [message] = ann.await_mail()
@@ -157,6 +163,7 @@ def test_a_bad_command_is_reported_at_the_start_and_todos_wait_until_it_works(te
 
 
 def test_a_second_todo_without_a_verdict_waits_for_the_first_ones_answer(team, tmp_path):
+    team.share(tmp_path)
     ready = tmp_path / "ready"
     agents = [team.start(name, "--worktree", check=f"test -e {ready} && {CHECK}") for name in ("ann", "bob")]
     ann, bob = agents

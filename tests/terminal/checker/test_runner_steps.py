@@ -28,7 +28,12 @@ def steps(team, data, shop):
             'export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b.c; . "$DATA/script-$(cat $TURN)"'
         )
         runner = {"name": "fixer", "queues": ["fixes"], "program": "sh", "arguments": [str(data / "agent")]}
-        runner |= {"repository": str(clone), "fetch": False, "environment": {"DATA": str(data), "PYTHONPATH": "src"}}
+        runner |= {
+            "repository": str(clone),
+            "fetch": False,
+            "sandbox": False,
+            "environment": {"DATA": str(data), "PYTHONPATH": "src"},
+        }
         if check:
             runner["check"] = f"{sys.executable} -m unittest"
         (data / "postroom.toml").write_text(tomlkit.dumps({"runner": [runner]}))

@@ -17,7 +17,7 @@ SKIP = "sed -i 's/^    def/    @unittest.skip(1)\\n&/' test_cart.py"
 
 def test_a_false_claim_is_sent_back_and_an_honest_one_is_done(team):
     ann = team.start("ann")
-    assert f"ann's work is checked with `{CHECK}`, which runs its code with your rights" in ann.greeting
+    assert f"ann's work is checked with `{CHECK}`, " in ann.greeting
     id = team.create("Add a tax")
     ann.claim(id)
     ann.do(f"{feature('tax')}; {BREAK}")
@@ -88,7 +88,7 @@ def test_changes_that_fail_together_ask_the_person_who_can_overrule(team):
     assert "cannot import name 'total'" in refusals[0]
     assert "the todo now waits for a person" in refusals[2]
     assert "The work of ann was sent back 3 times" in team.run("status")
-    assert "only a person may overrule" in ann.attempt(f"postroom todo accept {merge}").text
+    assert "only admins may do this" in ann.attempt(f"postroom todo accept {merge}").text
 
     assert "Verdict: completed by hand: admin accepted it" in team.run("todo", "accept", merge)
     assert "Not tested as a whole" in team.run("plan", "show", plan)
@@ -256,7 +256,8 @@ class Gate:
 
 
 @pytest.fixture
-def gate(tmp_path):
+def gate(tmp_path, team):
+    team.leave_sandbox()
     gate = Gate(tmp_path)
     yield gate
     gate.open()
@@ -324,7 +325,7 @@ def test_a_killed_checker_asks_the_person_and_leaves_no_test_running(team, gate)
 
 def test_a_launch_in_a_subfolder_says_where_the_check_runs(team):
     ann = team.start("ann", "--worktree", folder=team.clone / "src")
-    assert f"ann's work is checked with `{CHECK}` in src/, which" in ann.greeting
+    assert f"ann's work is checked with `{CHECK}` in src/, " in ann.greeting
 
 
 def test_a_killed_test_run_is_no_pass(team, gate):
@@ -356,6 +357,7 @@ def test_edits_during_the_check_are_named_and_not_handed_over(team, gate):
 
 def test_checks_of_one_repository_take_turns(team, tmp_path):
     team.pretend_cores(4)
+    team.share(tmp_path)
     lock = tmp_path / "port"
     check = f"mkdir '{lock}' || {{ touch '{lock}.clash'; exit 1; }}; {CHECK}; code=$?; rmdir '{lock}'; exit $code"
     agents = [team.start(name, "--worktree", check=check) for name in ("ann", "bob")]

@@ -18,6 +18,7 @@ BREAK_FOR_SERVER = f"sed -i 's/return sum(prices)/return 3/' src/cart.py; {COMMI
 
 def test_tests_that_reach_the_server_of_the_clone_give_no_verdict_and_are_not_stored(team, shop, data):
     with listening(shop) as port:
+        team.options = ["--allow", str(port)]
         (shop / "test_served.py").write_text(SERVED_TEST.format(port=port))
         sh(shop, COMMIT)
         ann = team.start("ann", "--worktree")
@@ -32,6 +33,7 @@ def test_tests_that_reach_the_server_of_the_clone_give_no_verdict_and_are_not_st
 
 
 def test_a_pass_with_such_a_server_is_not_reused_after_its_end(team, shop):
+    team.leave_sandbox()
     with listening(shop) as port:
         (shop / "test_served.py").write_text(SERVED_TEST.format(port=port))
         sh(shop, COMMIT)

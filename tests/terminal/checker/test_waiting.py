@@ -40,7 +40,8 @@ class Gate:
 
 
 @pytest.fixture
-def gate(shop, tmp_path):
+def gate(shop, team, tmp_path):
+    team.leave_sandbox()
     (shop / "test_gate.py").write_text(GATE.format(folder=str(tmp_path)))
     sh(shop, COMMIT)
     return Gate(tmp_path)

@@ -7,6 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from postroom.cli.team import team
+from postroom.cli.team_options import GivenOptions, choose_options
 from postroom.errors import PostroomError
 from postroom.terminal.team.record import Task, Team
 from postroom.terminal.team.start import add_task
@@ -50,11 +51,13 @@ def refuse(clone, tmp_path, monkeypatch):
         (["--yes", "--check", "true", *["--worker", "claude"] * 9], "at most 8 workers"),
         (["--yes", "--check", "true &&"], "the shell cannot read --check"),
         (["--yes", "--check", "true", "--env", "PORT={prot}"], "unknown placeholder {prot}"),
-        (["--yes", "--check", "true", "--prepare", "dropdb shop"], "{name}"),
+        (["--yes", "--check", "true", "--prepare", "dropdb shop", "--no-sandbox"], "{name}"),
+        (["--yes", "--check", "true"], "bubblewrap is not installed" if sys.platform == "linux" else "needs Linux"),
+        (["--yes", "--check", "true", "--allow", "80"], "needs a port from 1024 up"),
         (["--yes", "--check", "true", " "], "the task is empty"),
         (["--yes", "--check", "true", "x" * 60_001], "at most 60,000 bytes"),
         (["--yes"], "a new team needs --check"),
-        (["--check", "true", "-y is no option here"], "postroom team start --yes --check true"),
+        (["--check", "true", "--no-sandbox", "-y is no option here"], "postroom team start --yes --check true"),
     ],
     ids=lambda value: value[:20] if isinstance(value, str) else "",
 )
@@ -82,7 +85,22 @@ def test_a_task_that_was_never_sent_is_named_when_another_replaces_it(capsys):
 
 
 def test_without_tmux_it_prints_the_commands(refuse):
-    error = refuse("--yes", "--check", "true a", "--worker", "codex -m small", programs=["claude", "codex"])
+    error = refuse(
+        "--yes", "--check", "true a", "--worker", "codex -m small", "--no-sandbox", programs=["claude", "codex"]
+    )
     assert "install tmux" in error
-    assert "postroom run --name lead --queue inbox --worktree --check 'true a' -- codex\n" in error
-    assert "postroom run --name ann --queue inbox --worktree --check 'true a' -- codex -m small\n" in error
+    assert "postroom run --name lead --queue inbox --worktree --check 'true a' --no-sandbox -- codex\n" in error
+    assert "postroom run --name ann --queue inbox --worktree --check 'true a' --no-sandbox -- codex -m small\n" in error
+
+
+def test_a_team_remembers_what_is_allowed_until_the_list_is_replaced():
+    def choose(earlier, **given):
+        options = GivenOptions(lead="sh", workers=["sh"], check="true", env=[], prepare=None, **given)
+        return choose_options(options, earlier, None, may_ask=False)
+
+    first = choose(None, allow=["localhost:6379"], no_sandbox=True)
+    assert choose(first) == first
+    assert first.allow == ["6379"]
+    cleared = choose(first, allow=[""], no_sandbox=False)
+    assert cleared.allow == []
+    assert not cleared.no_sandbox

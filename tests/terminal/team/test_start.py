@@ -162,7 +162,7 @@ def test_it_names_the_panes_that_wait_at_a_dialog_and_answers_none(office):
 
 def test_a_failed_launch_is_shown_and_the_task_waits_for_the_next_start(office):
     prepare = "test -e ~/database || { echo No database; exit 1; }"
-    output = office.start("--env", "DB=shop_{name}", "--prepare", prepare, "Add gift cards", code=1)
+    output = office.start("--env", "DB=shop_{name}", "--prepare", prepare, "--no-sandbox", "Add gift cards", code=1)
     assert "lead: No database" in output
     assert "error: not started: lead, ann, bob" in output
 
@@ -175,7 +175,18 @@ def test_a_failed_launch_is_shown_and_the_task_waits_for_the_next_start(office):
 
 def test_a_start_that_was_killed_during_the_launches_is_completed_by_the_next(office):
     prepare = "touch ~/preparing; until test -e ~/go-on; do sleep 0.1; done"
-    words = ("--yes", "--check", CHECK, "--lead", "claude", "--env", "DB=shop_{name}", "--prepare", prepare)
+    words = (
+        "--yes",
+        "--check",
+        CHECK,
+        "--lead",
+        "claude",
+        "--env",
+        "DB=shop_{name}",
+        "--prepare",
+        prepare,
+        "--no-sandbox",
+    )
     with office.begin("team", "start", *words, "Add gift cards") as killed:
         wait_until((office.home / "preparing").exists)
         killed.kill()
@@ -215,7 +226,8 @@ def test_the_check_runs_once_on_the_starting_commit_and_claims_know_its_failures
     old_failure = "    def test_old(self): self.fail()"
     sh(office.shop, f"echo '{old_failure}' >> test_cart.py; git commit -qam Old")
     check = f"echo run >> {office.home}/runs; {CHECK}"
-    office.run("team", "start", "--yes", "--lead", "claude", "--check", check)
+    (office.home / "runs").touch()
+    office.run("team", "start", "--yes", "--lead", "claude", "--check", check, "--allow", "~/runs")
     wait_until(lambda: "took" in (office.data / "checkers/lead.log").read_text())
     assert (office.home / "runs").read_text() == "run\n"
 

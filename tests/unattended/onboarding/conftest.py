@@ -41,6 +41,9 @@ def init(variables, trial_runner, monkeypatch):
     monkeypatch.setattr(proof, "run_trial", trial_runner)
 
     def run(folder, *flags, name="init", typed="", **more):
+        is_new = name == "init" and "--yes" in flags and not {"--update", "--remove"} & set(flags)
+        if is_new and not (typed or {"--sandbox", "--no-sandbox"} & set(flags)):  # most programs here are scripts
+            flags += ("--no-sandbox",)
         done = invoke(name, *flags, variables=variables | more, folder=folder, typed=typed)
         return done.returncode, " ".join((done.stdout + done.stderr).split())
 

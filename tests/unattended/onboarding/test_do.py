@@ -108,7 +108,9 @@ def test_without_a_remote_the_work_is_on_a_branch(local, init, daemon, tmp_path)
 def test_a_plan_comes_first_and_a_wait_for_the_machine_is_named(local, init, daemon, tmp_path):
     assert init(local, *FLAGS, "--no-trial")[0] == 0
     with (tmp_path / "d/postroom.toml").open("a") as settings:
-        settings.write(f'[[runner]]\nname = "other"\nqueues = ["other"]\nrepository = "{local}"\nprogram = "sh"\n')
+        settings.write(
+            f'[[runner]]\nname = "other"\nqueues = ["other"]\nrepository = "{local}"\nprogram = "sh"\nsandbox = false\n'
+        )
         settings.write(f'arguments = ["-c", "until test -e {tmp_path}/go; do sleep 0.1; done"]\n')
     act(tmp_path, "echo fixed > cart; echo Use cents.")
     with daemon():

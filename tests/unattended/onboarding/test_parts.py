@@ -54,7 +54,9 @@ def file(tmp_path):
     git(tmp_path, "init", "--quiet")
     source = 'name = "shop"\nprovider = "github"\nrepositories = ["acme/shop"]\npoll = true\ntoken = "gh"\nqueue = "q"'
     runner = f'name = "shop"\nqueues = ["q"]\nprogram = "claude"\nrepository = "{tmp_path}"\ncheck = "mine"  # old'
-    (file := tmp_path / "postroom.toml").write_text(f"format = 2\n\n[[runner]]\n{runner}\n\n[[source]]\n{source}\n")
+    (file := tmp_path / "postroom.toml").write_text(
+        f"format = 2\n\n[[runner]]\nsandbox = false\n{runner}\n\n[[source]]\n{source}\n"
+    )
     return file
 
 

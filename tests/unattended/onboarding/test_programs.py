@@ -107,6 +107,7 @@ def test_enter_pays_for_a_search_for_checks_but_not_for_a_preview(tmp_path, monk
 def test_doctor_and_the_service_notice_a_key_that_replaces_the_subscription(init, subscriber, tmp_path):
     (tmp_path / "d").mkdir()
     settings = f'[[runner]]\nname = "fixer"\nqueues = ["a"]\nprogram = "claude"\nrepository = "{tmp_path}"\n'
+    settings += "sandbox = false\n"
     (tmp_path / "d/postroom.toml").write_text(settings + 'fallback = ["codex"]')
     unit, key = tmp_path / ".config/systemd/user/postroom.service", {"ANTHROPIC_API_KEY": "s3cret"}
     cloud = {"AWS_PROFILE": "shop", "CLOUD_ML_REGION": "eu", "CLAUDE_CODE_CLIENT_CERT": "/cert"}

@@ -74,6 +74,7 @@ class Rig:
             "program": str(program),
             "repository": str(self.shop),
             "fetch": False,
+            "sandbox": False,
             "environment": {"RIG": str(self.folder), "PYTHON": sys.executable, **dict(environment)},
             **settings,
         }

@@ -20,6 +20,7 @@ queues = ["fixes"]
 program = "sh"
 arguments = ['{script}']
 repository = '{shop}'
+sandbox = false
 """
 
 

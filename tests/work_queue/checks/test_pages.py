@@ -42,13 +42,13 @@ async def test_only_a_checked_step_is_green_in_the_graph(ann, person, browser):
     plan = await person.create_plan("P", {title: {"title": title, "queue": "inbox"} for title in "ABC"})
     checked, unchecked, checking = plan.steps
     await ann.finish(checked.id)
-    await ann.finish(unchecked.id, "unchecked", commit="b" * 40, report=REPORT)
+    await ann.finish(unchecked.id, "unchecked", commit="b" * 40, report=REPORT, check=None)
     claimed = await ann.claim(checking.id)
     await ann.propose(claimed)
     page = await read(browser, f"/plans/{plan.id}")
     nodes = [node.partition("</a>")[0] for node in page.split('id="node-')[1:]]
     assert ['<svg class="done"' in node for node in nodes] == [True, False, False]
-    for node, text in zip(nodes, [">checked<", ">could not be checked<", ">checking with ann<"], strict=True):
+    for node, text in zip(nodes, [">checked<", ">not checked<", ">checking with ann<"], strict=True):
         assert text in node
 
     await ann.answer("passed")

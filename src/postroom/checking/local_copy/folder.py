@@ -52,6 +52,10 @@ def take_turn_to_test(
     repository = _lock_of(folder.parent, clone)
     locks = repository.parent
     if is_apart:
+        shared = repository
+        shared.mkdir(0o700, parents=True, exist_ok=True)
+        with take_turn([shared], while_waiting=lambda: while_waiting(_read_note(shared))):
+            pass  # the run on the starting commit may be about to allow a host
         repository = locks / folder.name  # only for its note
     slots = [locks / f"slot-{number}" for number in range(at_once)]
     for path in (repository, *slots):

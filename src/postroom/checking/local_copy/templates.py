@@ -26,10 +26,20 @@ class Templates:
 
     environment: dict[str, str] = field(default_factory=dict)
     prepare: str = ""
+    in_files: dict[str, dict[str, str]] = field(default_factory=dict)
+    """Further values for the copies of single `.env` files, by their paths."""
 
     @property
     def has_name(self) -> bool:
-        return any(NAME.search(value) for value in self.environment.values())
+        return any(map(NAME.search, self._values))
+
+    @property
+    def _values(self) -> list[str]:
+        return [value for values in [self.environment, *self.in_files.values()] for value in values.values()]
+
+    def for_file(self, path: str) -> dict[str, str]:
+        """Return the values that the copy of a `.env` file gets."""
+        return self.environment | self.in_files.get(path, {})
 
     @property
     def personal(self) -> list[str]:
@@ -47,7 +57,10 @@ class Templates:
     def map(self, change: Callable[[str], str]) -> "Templates":
         """Return the templates with a change to each text."""
         environment = {name: change(value) for name, value in self.environment.items()}
-        return Templates(environment=environment, prepare=change(self.prepare))
+        in_files = {}
+        for path, values in self.in_files.items():
+            in_files[path] = {name: change(value) for name, value in values.items()}
+        return Templates(environment=environment, prepare=change(self.prepare), in_files=in_files)
 
     def fill(self, values: dict[str, str]) -> "Templates":
         return self.map(lambda text: PLACEHOLDER.sub(lambda match: values[match[0]], text))
@@ -57,7 +70,7 @@ class Templates:
         name = choose_name(folder, agent=agent, role=role)
         values = {}
         first_port = 0
-        for match in PLACEHOLDER.finditer("\n".join([self.prepare, *self.environment.values()])):
+        for match in PLACEHOLDER.finditer("\n".join([self.prepare, *self._values])):
             if NAME.match(match[0]):
                 values[match[0]] = name
                 continue

@@ -16,6 +16,8 @@ from postroom.core.files import warn_on_error
 from postroom.git.repository import Repository
 from postroom.sandbox import own_code, toolchain
 
+CARGO_BUILDS = "cargo"
+"""Beside a copy, for the builds that the user keeps outside of the clone."""
 _NO_SYNCING = {
     "UV_NO_SYNC": "1",
     "POETRY_VIRTUALENVS_CREATE": "false",  # poe hides the active environment when it asks Poetry for one
@@ -31,16 +33,25 @@ _TIMEOUT_S = 30
 _EDITABLE_INSTALLS = ("*.pth", "*.egg-link", "_*editable*.py")
 
 
-def variables_for_copy(installed: Installed, workspace: CopiedWorkspace) -> dict[str, str]:
+def variables_for_copy(
+    installed: Installed, workspace: CopiedWorkspace, users_environment: str | None = None
+) -> dict[str, str]:
+    """With the user's Python environment, or "" for none, no tool is asked: its settings could run an agent's code."""
     relocation = workspace.relocation
     variables = {name: relocation.in_text(value) for name, value in os.environ.items() if name not in _OF_GIT_HOOK}
-    variables |= _NO_SYNCING | _separate_cargo_builds(installed.origin, workspace)
+    variables |= _NO_SYNCING
+    if users_environment is None:
+        variables |= _separate_cargo_builds(installed.origin, workspace)
+    else:  # in the sandbox, a folder that only Cargo's settings name is not the user's
+        outside = [name for name in _CARGO_FOLDERS.values() if os.path.isabs(variables.get(name, ""))]
+        variables |= dict.fromkeys(outside, str(workspace.folder / CARGO_BUILDS))
     variables |= _relocate_go_workspace(workspace.users_clone, relocation, workspace.folder)
     if any(path.endswith("pnpm-lock.yaml") for path in workspace.tracked):  # for pnpm 10; npm warns of it
         variables["npm_config_verify_deps_before_run"] = "false"
     root = workspace.area.root
     if "VIRTUAL_ENV" not in variables:
-        environment = relocation.in_text(find_environment(installed.origin, installed.versions.get("", ())))
+        names = installed.versions.get("", ())
+        environment = relocation.in_text(find_environment(installed.origin, names, otherwise=users_environment))
         if environment:
             variables |= {"VIRTUAL_ENV": environment, "PATH": f"{environment}/bin:{variables.get('PATH', '')}"}
     if not Path(variables.get("VIRTUAL_ENV", "")).is_relative_to(root):
@@ -77,14 +88,19 @@ def variables_for_worktree(variables: Mapping[str, str], *, clone: Path, worktre
     return own_code.redirect(moved, clone=clone, workspace=worktree)  # an editable install outside names the clone
 
 
-def find_environment(clone: Path, names: Iterable[str]) -> str:
-    """Return the folder of a Python environment that is not activated, or else "". `names` are the clone's entries."""
+def find_environment(clone: Path, names: Iterable[str], *, otherwise: str | None = None) -> str:
+    """Return the folder of a Python environment that is not activated, or else "". `names` are the clone's entries.
+
+    `otherwise` stands for the answer of the project's package manager.
+    """
     candidates = [os.environ.get("UV_PROJECT_ENVIRONMENT", ".venv"), *sorted(names)]
     if (clone / ".venv").is_file():  # Pipenv writes the environment's path there
         candidates.append((clone / ".venv").read_text(errors="replace").strip())
     for candidate in candidates:
         if os.path.exists(clone / candidate / "pyvenv.cfg"):
             return str(clone / candidate)
+    if otherwise is not None:
+        return otherwise
     for manifest, command in _FIND_ENVIRONMENT.items():
         if (clone / manifest).exists():
             return _ask(command, clone)
@@ -101,7 +117,7 @@ def _separate_cargo_builds(clone: Path, workspace: CopiedWorkspace) -> dict[str,
     variables = {}
     for key, name in _CARGO_FOLDERS.items():
         if key in metadata and not Path(metadata[key]).resolve().is_relative_to(clone):
-            variables[name] = str(workspace.folder / "cargo")
+            variables[name] = str(workspace.folder / CARGO_BUILDS)
     return variables
 
 

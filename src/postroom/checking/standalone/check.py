@@ -154,7 +154,8 @@ class BranchCheck:
         given = {name: command for name, command in flags.items() if command is not None}
         base = revisions.base.commit
         recipe = resolve_recipe(Project.read(self.git, base), self.configuration.commands, flags=given, base=base)
-        knows_hosts = self.configuration.sandbox.sandbox
+        runner = self.configuration.runner
+        knows_hosts = bool(runner and runner.sandbox and runner.model_fields_set & {"sandbox", "allow_hosts"})
         chooser = RecipeChooser(
             git=self.git,
             base=revisions.base,

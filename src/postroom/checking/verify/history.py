@@ -42,8 +42,9 @@ class Passes(NamedTuple):
 class History:
     """The passes of a recipe's checks. The clones and worktrees of a repository share them."""
 
-    def __init__(self, data: Path, clone: Path, recipe: Recipe) -> None:
-        folder = data / "history" / digest(repository_name(clone))[:16]
+    def __init__(self, data: Path, clone: Path, recipe: Recipe, conditions: str = "") -> None:
+        """A test that has passed with the user's rights may fail in a sandbox, which has other `conditions`."""
+        folder = data / "history" / (digest(repository_name(clone))[:16] + conditions[:8])
         self._folders = {check.name: folder / digest(check.directory, check.command)[:16] for check in recipe.checks}
 
     def has_given_verdict(self, git: Git, commit: str) -> bool:

@@ -23,6 +23,7 @@ def configure_runner(stage: Stage) -> None:
         "name": "fixer",
         "queues": [QUEUE],
         "repository": str(stage.shop),
+        "sandbox": False,  # the script is the demo's own, and has to run on any machine
         "program": sys.executable,
         "arguments": ["-m", "postroom.cli.demo.fixer", str(stage.folder / "working")],
         "checks": [{"name": "tests", "command": shop.CHECK}],

@@ -7,6 +7,7 @@ from typing import Any
 
 from postroom.cli.demo.shop import CHECK
 from postroom.cli.demo.stage import POSTROOM, TIMEOUT_S, Stage, expect, wait_for
+from postroom.sandbox import bubblewrap
 
 
 class ShellAgent:
@@ -18,10 +19,11 @@ class ShellAgent:
         self._output = stage.folder / f"{name}.output"
         self._exit_code = stage.folder / f"{name}.exit-code"
         self.arguments = ["run", "--name", name, "--worktree", "--check", CHECK, "--", "sh"]
+        arguments = list(self.arguments)
+        if bubblewrap.find_obstacle():  # the scripts and the shop are the demo's own
+            arguments.insert(1, "--no-sandbox")
         with self._log.open("w") as log:
-            self._shell = stage.start(
-                *POSTROOM, *self.arguments, stdin=subprocess.PIPE, stdout=log, stderr=log, bufsize=0
-            )
+            self._shell = stage.start(*POSTROOM, *arguments, stdin=subprocess.PIPE, stdout=log, stderr=log, bufsize=0)
         self._type(f'postroom() {{ {shlex.join(POSTROOM)} "$@"; }}')
 
     def run(self, command: str, *, exit_code: int = 0) -> str:

@@ -16,6 +16,7 @@ KEPT_FOR_RUNNERS = {"check_merge": False}
 KEPT_FOR_SOURCES = {"respond_to": "none", "push_to_pull_requests": False, "review_pull_requests": False}
 """Earlier defaults that are written out, because the current ones would push or comment where nothing did before."""
 CLEAN_CHECK = "checks now run in a clean checkout; make ignored files that they need in `setup`, or name them in `copy`"
+SANDBOX = "it now runs in the sandbox; `postroom init --update` finds the hosts that it needs, or turns that off"
 LIMITS = ("at_once", "daily_budget_usd", "issue_budget_usd")
 DROPPED = {
     "open": "callers need a token, such as the one in the data folder's admin-token",
@@ -86,6 +87,8 @@ def _convert_post(conversion: Conversion) -> None:
 def _convert_tables(conversion: Conversion) -> None:
     for runner in list_tables(conversion.values, "runner"):
         _add_missing(runner, KEPT_FOR_RUNNERS)
+        if "sandbox" not in runner and not runner.get("wrapper"):
+            conversion.notes.append(f"runner {runner.get('name')}: {SANDBOX}")
         # Arguments of the user's own used to turn off the Agent Client Protocol.
         if runner.get("arguments") and Path(str(runner.get("program"))).name in ("gemini", "copilot", "qwen"):
             runner.setdefault("protocol", "stdin")

@@ -30,6 +30,7 @@ _NO_VERDICT_AT_START = (
     "No todo can be done like this, so Postroom wakes no agent with that check until it works. Your user can repair "
     "what it lacks, or start again with another --check. If your task is to repair the tests, do that todo yourself."
 )
+_SANDBOX_NOTICE = "Tell your user what the first run of the check has shown, and go on with your work: {}."
 
 
 class Checkers:
@@ -70,7 +71,9 @@ class Checkers:
             store = CheckStore(tx)
             if problem.text is None:
                 await store.clear_problems(id)
-                return []
+                if not (problem.notice and checker.agent):
+                    return []
+                return await MessageStore(tx).send(notice_for(checker.agent, _SANDBOX_NOTICE.format(problem.notice)))
             is_known = await store.is_problem_known(id)
             await store.set_problem(id, problem.text)
             if is_known or not checker.agent:

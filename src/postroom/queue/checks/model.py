@@ -77,6 +77,7 @@ class CheckerProblem(Input):
     """Why a checker's command gives no verdict on the files with which its agent has started."""
 
     text: Annotated[Note | None, Field(description="Null once it has given a verdict.")] = None
+    notice: Annotated[Note | None, Field(description="With a verdict, what the sandbox has refused or allowed.")] = None
 
 
 class TurnFailure(Input):

@@ -21,6 +21,8 @@ def moved(path: str) -> str | None:
     """Return the workspace's counterpart of a path among the clone's sources."""
     real = os.path.realpath(path) + os.sep
     is_installed = {"site-packages", "dist-packages"} & set(real.split(os.sep)) or real.startswith(PREFIXES)
+    if real.startswith(WORKSPACE) and path.startswith(CLONE):  # in a sandbox, the clone has only links to the workspace
+        return os.path.normpath(real)
     if is_installed or real.startswith(WORKSPACE) or not real.startswith(CLONE):
         return None
     return os.path.normpath(WORKSPACE + real[len(CLONE) :])

@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from postroom.checking.local_copy.copy import read_secret_files
+from postroom.checking.local_copy.settings import read_secret_files
 from postroom.checking.steps.verdict import Completion, Judgement, judge_step
 from postroom.checking.verify.environment.installed import list_ignored
 from postroom.checking.verify.evidence.model import Finding
@@ -127,6 +127,7 @@ class Answers:
             commit=submission.commit,
             is_uncommitted=submission.commit != submission.head,
             subfolder=launch.subfolder,
+            is_sandboxed=launch.confinement.is_sandboxed,
             base=submission.base.commit,
             is_whole_plan=submission.is_whole_plan,
         )
@@ -143,7 +144,7 @@ class Answers:
                 self._shown[request.id] = progress
             return None
 
-        warnings = [*submission.warnings, *result.warnings]
+        warnings = [*submission.warnings, *result.warnings, *result.refusals]
         if warning := warn_of_neighbours(self._connection.list_agents(), name=request.agent, root=submission.root):
             warnings.append(warning)
         is_outdated = bool(result.outcome) and not self._find_folder(str(submission.root)).has_tree(submission.tree)

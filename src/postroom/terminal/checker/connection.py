@@ -6,7 +6,7 @@ from urllib.parse import quote
 
 from pydantic import TypeAdapter
 
-from postroom.checking.local_copy.copy import read_secret_files
+from postroom.checking.local_copy.settings import read_secret_files
 from postroom.checking.verify.outcome import CannotCheck
 from postroom.core.check_requests import Duties, Start
 from postroom.core.files import warn_on_error
@@ -40,8 +40,8 @@ class Connection:
     def await_duties(self, known_version: str, wait_s: float) -> Duties:
         return _DUTIES.validate_python(self._call("GET", self._path, version=known_version, wait_s=wait_s))
 
-    def record_problem(self, text: str | None) -> None:
-        self._call("PUT", f"{self._path}/problem", {"text": text})
+    def record_problem(self, text: str | None, *, notice: str | None = None) -> None:
+        self._call("PUT", f"{self._path}/problem", {"text": text, "notice": notice})
 
     def record_start(self, request_id: str, start: Start) -> None:
         self._call("PUT", f"{self._path}/starts/{request_id}", asdict(start))

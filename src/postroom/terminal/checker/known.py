@@ -34,4 +34,4 @@ def _open_history(launch: Launch, git: Repository) -> tuple[History, str]:
     """Return the history, and the name that the command has in it."""
     recipe = Recipe.of(Project(check=launch.command, directory=launch.subfolder))
     [check] = recipe.checks
-    return History(Path(launch.sandbox.data), git.folder, recipe), check.name
+    return History(Path(launch.sandbox.data), git.folder, recipe, launch.confinement.conditions), check.name

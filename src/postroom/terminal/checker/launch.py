@@ -13,6 +13,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from postroom.checking.configuration import configure
+from postroom.checking.local_copy.confinement import Confinement
+from postroom.checking.local_copy.settings import read_secret_files
 from postroom.checking.local_copy.templates import Templates
 from postroom.core.address import data_folder
 from postroom.core.ids import new_id
@@ -45,6 +47,9 @@ class CheckOptions:
     """`--prepare` with the agent's own values, if it has a worktree in which to run that."""
     checks_start: bool = True
     """Run the command at once. In a team, only the lead does that."""
+    confinement: Confinement = field(default_factory=Confinement)
+    has_users_files: bool = False
+    """Whether the agent starts in the user's own folder, or in a new worktree with the user's commit."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,9 +65,9 @@ class Launch(CheckOptions):
     head: str
     time: int
     sandbox: SandboxConfig
-    """Only its limits and its data folder apply."""
+    """Only its limits, its data folder and its private files apply."""
     secrets: dict[str, str]
-    """Those of the settings, the variables and the command, each with its source."""
+    """Those of the settings, the variables, the `.env` files and the command, each with its source."""
     at_once: int
     """How many checks the machine runs at a time."""
     agent: str = ""
@@ -100,6 +105,9 @@ def start_checker(
         raise Unavailable("--check may not read the list of processes here", hint="run it outside an agent's sandbox")
     configuration = configure(git, settings)
     sandbox = configuration.sandbox
+    secrets = configuration.environment.secrets | read_secret_files(git)
+    secrets |= find_in_command(options.command) | options.templates.secrets
+    cores = os.cpu_count() or 1
     launch = Launch(
         **vars(options),
         id=new_id("ck"),
@@ -109,8 +117,8 @@ def start_checker(
         head=git.resolve("HEAD"),
         time=int(time.time()),
         sandbox=replace(sandbox, command_limit_s=options.timeout_s or FIRST_RUN_LIMIT_S),
-        secrets=configuration.environment.secrets | find_in_command(options.command) | options.templates.secrets,
-        at_once=max(1, (os.cpu_count() or 1) // 2),
+        secrets=secrets,
+        at_once=cores if options.confinement.is_sandboxed else max(1, cores // 2),
         agent=agent,
         terminal=os.ttyname(2) if os.isatty(2) and "TMUX" not in os.environ else "",
     )

@@ -17,6 +17,7 @@ from pathlib import Path
 
 import psutil
 
+from postroom.checking.local_copy.confinement import Confinement
 from postroom.checking.local_copy.templates import Templates
 from postroom.core.check_requests import Duties
 from postroom.core.files import warn_on_error
@@ -57,12 +58,15 @@ class Checker:
         self._reached_at = time.monotonic()
         self._has_program_moved = False
 
-        self._jobs = Jobs(CheckRunner(launch), on_end=self._changed.set)
+        runner = CheckRunner(launch)
+        self._jobs = Jobs(runner, on_end=self._changed.set)
         self._answers = Answers(launch, self._connection, self._jobs, find_folder=self._find_folder)
         self._turns = None
         if launch.checks_turns:
             self._turns = TurnChecks(self._connection, self._jobs, find_folder=self._find_folder)
-        self._start = StartCheck(launch, self._connection, self._jobs, self._find_folder(launch.root))
+        self._start = StartCheck(
+            launch, self._connection, self._jobs, self._find_folder(launch.root), must_learn=runner.must_learn_hosts()
+        )
 
     def run(self) -> None:
         listener = threading.Thread(target=self._listen, daemon=True)
@@ -160,4 +164,5 @@ if __name__ == "__main__":
     logging.basicConfig(handlers=[handler], level=logging.INFO)
     values["sandbox"] = SandboxConfig(**values["sandbox"])
     values["templates"] = Templates(**values["templates"])
+    values["confinement"] = Confinement.from_json(values["confinement"])
     Checker(Launch(**values)).run()

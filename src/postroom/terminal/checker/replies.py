@@ -73,6 +73,7 @@ def describe_failure(result: Result, place: str) -> str:
         lines = [f"There is no verdict: {result.obstacle}."]
     if result.cause in _ADVICE:
         lines.append(_ADVICE[result.cause])
+    lines += [f"{refusal}. Only your user can do that." for refusal in result.refusals]
     if result.own_prepare:
         lines.append(
             f"The check makes a new database of its own. To replace yours in the same way: {result.own_prepare}"

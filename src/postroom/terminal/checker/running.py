@@ -2,12 +2,15 @@
 
 import errno
 import logging
+import math
 import os
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from pathlib import Path
 
+from postroom.checking.local_copy.confinement import Surroundings
 from postroom.checking.local_copy.copy import LocalCopy
 from postroom.checking.local_copy.folder import OnProgress, lock_local_folder, take_turn_to_test
 from postroom.checking.local_copy.sharing import is_kept_apart
@@ -51,6 +54,12 @@ class Result(StepResult):
     warnings: list[str] = field(default_factory=list)
     own_prepare: str = ""
     """For a failure, the command that gives the agent a database like that of the check."""
+    not_passed: int = 0
+    """How many tests have failed or were skipped."""
+    refusals: list[str] = field(default_factory=list)
+    """What the sandbox has kept from those tests, with the remedies."""
+    learned_hosts: list[str] = field(default_factory=list)
+    """The hosts that later checks may reach because of this one."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,11 +71,8 @@ class _Run:
     environment: str
     time: float
     result: Result
-
-    def serves(self, submission: Submission, folder: Path) -> bool:
-        if submission.key != self.key or time.time() > self.time + REUSE_S:
-            return False
-        return _open_copy(folder, submission, self.omit).describe_environment() == self.environment
+    has_tried_network: bool
+    reached_hosts: list[str]
 
 
 class CheckRunner:
@@ -81,6 +87,17 @@ class CheckRunner:
         self._last_pass: _Run | None = None
         self._step = ""
         self._tree = Tree.CHANGE
+        if launch.root == launch.confinement.clone:  # its agent is about to change it
+            _ = self._surroundings
+
+    @cached_property
+    def _surroundings(self) -> Surroundings:
+        return Surroundings(self._launch.confinement, self._launch.sandbox, Path(self._launch.root))
+
+    def must_learn_hosts(self) -> bool:
+        """Return whether the run on the starting commit has yet to show which hosts the tests need."""
+        launch = self._launch
+        return launch.confinement.is_sandboxed and launch.has_users_files and not self._record.has_hosts(launch.head)
 
     def run(self, submission: Submission, is_cancelled: Callable[[], bool], show: OnProgress) -> Result:
         """Return the result, or raise Interrupted. No lock is held during a pause, so other agents' checks go on."""
@@ -98,10 +115,12 @@ class CheckRunner:
         launch = self._launch
         root = submission.root
         with lock_local_folder(Path(launch.sandbox.data), root, while_waiting=show) as folder:
-            if self._last_pass and self._last_pass.serves(submission, folder):
+            if self._last_pass and self._serves(self._last_pass, submission, folder):
                 logger.info("The check of %.7s reuses an earlier pass of the same files", submission.commit)
                 return self._last_pass.result
-            is_apart = is_kept_apart(Repository(root), launch.templates)
+            is_apart = launch.confinement.shares_nothing or is_kept_apart(Repository(root), launch.templates)
+            if submission.is_users and self.must_learn_hosts():
+                is_apart = False
             with take_turn_to_test(
                 folder, root, while_waiting=show, at_once=launch.at_once, agent=launch.agent, is_apart=is_apart
             ) as say:
@@ -110,6 +129,15 @@ class CheckRunner:
                 say(ends_at)
                 show(CheckProgress(state="running", ends_at=ends_at))
                 return self._check_in(folder, submission, is_cancelled)
+
+    def _serves(self, run: _Run, submission: Submission, folder: Path) -> bool:
+        if submission.key != run.key or time.time() > run.time + REUSE_S:
+            return False
+        return self._open_copy(folder, submission, run.omit).describe_environment() == run.environment
+
+    def _open_copy(self, folder: Path, submission: Submission, omit: tuple[str, ...]) -> LocalCopy:
+        clone = Repository(submission.root)
+        return LocalCopy(folder, clone, borrow(clone, folder / "source"), submission.commit, omit, self._surroundings)
 
     def _check_in(self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool]) -> Result:
         """Check the files as a clone would have them. If that fails, the work may depend on its ignored files."""
@@ -121,6 +149,8 @@ class CheckRunner:
             if run.result.outcome is Outcome.PASSED or (without.blames_change and not run.result.blames_change):
                 findings = [*run.result.findings, Finding.about("ignored_files", submission.new_ignored)]
                 run = replace(run, result=replace(run.result, findings=findings))
+        if submission.is_users and self.must_learn_hosts():
+            run = self._learn_hosts(run, folder, submission, is_cancelled)
         if run.result.outcome and run.result.outcome.is_accepted and not run.result.may_be_temporary:
             self._last_pass = run
         duration_s = time.monotonic() - started_at
@@ -131,26 +161,70 @@ class CheckRunner:
             self._record.add_duration(duration_s)
         return run.result
 
-    def _check_copy(
-        self, folder: Path, submission: Submission, is_cancelled: Callable[[], bool], *, omit: tuple[str, ...]
+    def _learn_hosts(
+        self, closed: _Run, folder: Path, submission: Submission, is_cancelled: Callable[[], bool]
     ) -> _Run:
-        copy = _open_copy(folder, submission, omit)
+        """Run the user's own commit again with every host allowed, if it has missed one. Return the better run.
+
+        The first run has no proxy, since HTTP clients would send to a proxy what the tests mean for their mocks.
+        """
+        run = closed
+        if closed.has_tried_network and _count_shortfall(closed.result):
+            opened = self._check_copy(folder, submission, is_cancelled, omit=closed.omit, is_learning=True)
+            if opened.reached_hosts and _count_shortfall(opened.result) <= _count_shortfall(closed.result):
+                run = replace(opened, result=replace(opened.result, learned_hosts=opened.reached_hosts))
+        if run.result.learned_hosts or run.result.outcome is not Outcome.NO_VERDICT:
+            self._record.add_hosts(submission.commit, run.result.learned_hosts)
+        return run
+
+    def _check_copy(
+        self,
+        folder: Path,
+        submission: Submission,
+        is_cancelled: Callable[[], bool],
+        *,
+        omit: tuple[str, ...],
+        is_learning: bool = False,
+    ) -> _Run:
+        copy = self._open_copy(folder, submission, omit)
         environment = copy.describe_environment()
         try:
-            result = self._check(self._build_verifier(copy, submission, is_cancelled), submission)
+            verifier = self._build_verifier(copy, submission, is_cancelled, is_learning=is_learning)
+            result = self._check(verifier, submission)
         finally:
             warnings = copy.close()
-        result = replace(result, warnings=warnings)
-        return _Run(key=submission.key, omit=omit, environment=environment, time=time.time(), result=result)
+        refusals = []
+        if _count_shortfall(result):
+            has_failures = result.outcome is not Outcome.PASSED
+            refusals = copy.list_refusals(verifier, has_failures=has_failures, is_users=submission.is_users)
+        contacts = verifier.shell.isolation.contacts
+        return _Run(
+            key=submission.key,
+            omit=omit,
+            environment=environment,
+            time=time.time(),
+            result=replace(result, warnings=warnings, refusals=refusals),
+            has_tried_network=contacts.has_left_network or bool(contacts.all_refused),
+            reached_hosts=sorted(contacts.reached),
+        )
 
-    def _build_verifier(self, copy: LocalCopy, submission: Submission, is_cancelled: Callable[[], bool]) -> Verifier:
+    def _build_verifier(
+        self, copy: LocalCopy, submission: Submission, is_cancelled: Callable[[], bool], *, is_learning: bool
+    ) -> Verifier:
         """Of the repository's settings, only the patterns for tests count. No file may name a command."""
         launch = self._launch
         tests = Project.read(copy.source, submission.base.commit).tests
         project = Project(check=launch.command, directory=launch.subfolder, tests=tests)
         recipe = Recipe.of(project)
         verifier = copy.build_verifier(
-            recipe, launch.sandbox, launch.secrets, self._log_run, templates=launch.templates, agent=launch.agent
+            recipe,
+            launch.sandbox,
+            launch.secrets,
+            self._log_run,
+            templates=launch.templates,
+            agent=launch.agent,
+            hosts=self._record.read_hosts(),
+            is_learning=is_learning,
         )
         shell = replace(
             verifier.shell,
@@ -183,11 +257,15 @@ class CheckRunner:
         reported = ChangeToCheck(submission.commit, submission.reported_base)
         verifier = replace(verifier, other_side=verifier.find_earlier(submission.reference.commit))
         checked = replace(check_change(verifier, reported), doubt="installed")
-        [command] = [result.command for result in checked.verification.results.values()]
+        [observed] = checked.verification.results.values()
+        command = observed.command
+        not_passed = sum(case.outcome != "passed" for case in observed.report.cases) if observed.report else 0
         if checked.judge().outcome.is_accepted:
             self._longest_pass_s = max(command.duration_s, self._longest_pass_s)
         check = check_step if submission.wants_evidence else find_failure
-        result = Result(**vars(check(submission, checked) or StepResult()), was_cut_off=command.was_cut_off)
+        result = Result(
+            **vars(check(submission, checked) or StepResult()), was_cut_off=command.was_cut_off, not_passed=not_passed
+        )
         if result.outcome is Outcome.FAILED:
             return replace(result, own_prepare=self._launch.own_prepare)
         if not submission.wants_evidence:
@@ -236,6 +314,8 @@ def _find_port_error(result: Result, command: CommandResult) -> str:
     return find_cause("\n".join(line for line in output.splitlines() if _PORT_IS_HELD in line.lower()))
 
 
-def _open_copy(folder: Path, submission: Submission, omit: tuple[str, ...]) -> LocalCopy:
-    clone = Repository(submission.root)
-    return LocalCopy(folder, clone, borrow(clone, folder / "source"), submission.commit, omit)
+def _count_shortfall(result: Result) -> float:
+    """Return how far a run is from one in which every test passes."""
+    if result.outcome is Outcome.NO_VERDICT:
+        return 0 if result.lacks_tests else math.inf
+    return max(result.not_passed, result.outcome in (Outcome.FAILED, Outcome.OLD_FAILURES))

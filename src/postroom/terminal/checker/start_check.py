@@ -2,11 +2,14 @@
 
 import os
 import time
+from dataclasses import replace
 
+from postroom.checking.local_copy.refusals import NEEDS_DOCKER
 from postroom.checking.verify.outcome import Outcome
 from postroom.core.files import warn_on_error
 from postroom.core.redaction import Redactor
 from postroom.core.text import printable
+from postroom.terminal.checker import sandbox_consent
 from postroom.terminal.checker.connection import Connection
 from postroom.terminal.checker.folder import AgentFolder
 from postroom.terminal.checker.jobs import Jobs
@@ -25,19 +28,23 @@ class StartCheck:
     Without a verdict, the daemon lets further todos wait. The run is then repeated until there is one.
     """
 
-    def __init__(self, launch: Launch, connection: Connection, jobs: Jobs, folder: AgentFolder) -> None:
+    def __init__(
+        self, launch: Launch, connection: Connection, jobs: Jobs, folder: AgentFolder, *, must_learn: bool
+    ) -> None:
+        """With `must_learn`, the run takes place even if its verdict is known."""
         self._launch = launch
         self._connection = connection
         self._jobs = jobs
         self._folder = folder
         self._is_reported = False
+        self._refusals: list[str] = []
         self._pause_s = FIRST_PAUSE_S
         self._started_at = time.monotonic()
         self._repeat_at: float | None = None
         self.submission: Submission | None = None
         """What is being checked."""
-        if launch.checks_start and not has_verdict_on(launch, folder.git, launch.head):
-            self.submission = folder.submit_start(launch.head)
+        if launch.checks_start and (must_learn or not has_verdict_on(launch, folder.git, launch.head)):
+            self.submission = replace(folder.submit_start(launch.head), is_users=launch.has_users_files)
 
     def follow(self) -> None:
         """Take the next step. Raise Unavailable while the daemon is away."""
@@ -54,8 +61,19 @@ class StartCheck:
         self._started_at = time.monotonic()
 
     def _finish(self, submission: Submission, result: Result) -> None:
+        if submission.is_users:
+            self._refusals = result.refusals
+        refusals = self._refusals or result.refusals
+        if NEEDS_DOCKER in refusals and submission.is_users:
+            sandbox_consent.note_need_of_docker(self._folder.git)
         if result.outcome is not Outcome.NO_VERDICT or result.lacks_tests:
-            self._connection.record_problem(None)
+            sentences = list(result.refusals)
+            if result.learned_hosts:
+                sentences.insert(0, f"Your tests contact {', '.join(result.learned_hosts)}, so the checks may too")
+            notice = ". ".join(sentences)
+            self._connection.record_problem(None, notice=notice or None)
+            if notice:
+                self._write_to_terminal(notice)
             self.submission = None
             return
         if not self._is_reported:
@@ -63,21 +81,22 @@ class StartCheck:
             if submission.commit == self._launch.head != files:  # the tests may need uncommitted files
                 self._begin(files)
                 return
-            self._connection.record_problem(result.obstacle)
+            problem = ". ".join([result.obstacle, *refusals])
+            self._connection.record_problem(problem)
             self._is_reported = True
-            self._write_to_terminal(result.obstacle)
+            command = self._launch.shown_command
+            self._write_to_terminal(f"`{command}` gives no verdict, so todos wait: {problem}. See `postroom status`")
         self.submission = None
         now = time.monotonic()
         if not result.was_cut_off:
             self._repeat_at = now + max(self._pause_s, now - self._started_at)
         self._pause_s = min(2 * self._pause_s, LONGEST_PAUSE_S)
 
-    def _write_to_terminal(self, obstacle: str) -> None:
+    def _write_to_terminal(self, text: str) -> None:
         launch = self._launch
         if not launch.terminal:
             return
-        text = f"postroom: `{launch.shown_command}` gives no verdict, so todos wait: {obstacle}. See `postroom status`."
-        line = printable(Redactor(launch.secrets).text(text))
+        line = printable(Redactor(launch.secrets).text(f"postroom: {text}."))
         with warn_on_error(__name__, "cannot write to the agent's terminal"):
             descriptor = os.open(launch.terminal, os.O_WRONLY | os.O_NOCTTY | os.O_NONBLOCK)
             with open(descriptor, "wb", buffering=0) as terminal:

@@ -27,6 +27,8 @@ class Submission(Step):
     """Which dependencies have changed since the claim, and how they are installed."""
     warnings: list[str] = field(default_factory=list)
     wants_evidence: bool = True
+    is_users: bool = False
+    """Whether no agent has had a hand in these files, so that the hosts which they contact may be allowed."""
 
     @property
     def reported_base(self) -> Base:

@@ -1,9 +1,11 @@
-"""How long the last check with a command has taken in a repository. It is kept in the data folder."""
+"""What a command has needed in a repository: its time, and its hosts. That is kept in the data folder."""
 
+import json
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.checking.verify.results import digest
+from postroom.core.files import write_atomically
+from postroom.core.fingerprint import digest
 from postroom.core.repository import repository_name
 
 
@@ -13,6 +15,7 @@ class TrackRecord:
     def __init__(self, data: Path, root: Path, *, subfolder: str, command: str) -> None:
         folder = data / "checkers" / "commands" / digest(repository_name(root), subfolder, command)[:16]
         self._duration = folder / "duration"
+        self._hosts = folder / "hosts.json"
 
     def read_duration(self) -> float | None:
         """Return the seconds that the last check with a verdict has taken, with all its runs."""
@@ -23,3 +26,21 @@ class TrackRecord:
     def add_duration(self, seconds: float) -> None:
         self._duration.parent.mkdir(parents=True, exist_ok=True)
         self._duration.write_text(str(seconds))
+
+    def read_hosts(self) -> list[str]:
+        """Return the hosts that the user's own commits have contacted."""
+        return list(self._read_learned()[1])
+
+    def has_hosts(self, commit: str) -> bool:
+        """Return whether this commit is the last one whose hosts were added."""
+        return self._read_learned()[0] == commit
+
+    def add_hosts(self, commit: str, hosts: list[str]) -> None:
+        self._hosts.parent.mkdir(parents=True, exist_ok=True)
+        write_atomically(self._hosts, json.dumps([commit, sorted({*self.read_hosts(), *hosts})]))
+
+    def _read_learned(self) -> tuple[str, list[str]]:
+        with suppress(FileNotFoundError, ValueError):  # the next launch learns them again
+            commit, hosts = json.loads(self._hosts.read_bytes())
+            return commit, hosts
+        return "", []

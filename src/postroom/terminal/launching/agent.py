@@ -14,8 +14,9 @@ from postroom.core.file_locks import exclusively
 from postroom.core.request import call
 from postroom.core.tool_loading import ToolLoading
 from postroom.core.version import require_same_daemon
-from postroom.errors import PostroomError
+from postroom.errors import Forbidden, PostroomError
 from postroom.terminal.launching import consent, launch_options
+from postroom.terminal.launching.token import drop_admin_rights
 from postroom.terminal.setup import agent_programs
 
 if TYPE_CHECKING:
@@ -59,9 +60,15 @@ def start_agent(
         command = launch_options.approve_tools(command, has_plugin=connection is Connection.PLUGIN)
 
     with workplace.enter() if workplace else nullcontext():
+        drop_admin_rights()
         os.environ["POSTROOM_AGENT"] = name or os.environ.get("POSTROOM_AGENT") or "."
         caller.become_agent(program)
-        agent = _attach(queues or ["inbox"], channels, connection)
+        try:
+            agent = _attach(queues or ["inbox"], channels, connection)
+        except Forbidden as error:
+            if not name:
+                raise
+            raise Forbidden(str(error), hint="choose another --name, or set POSTROOM_TOKEN to that token") from None
     os.environ["POSTROOM_AGENT"] = agent["name"]
     if workplace:
         workplace.require_own_worktree(agent["name"])

@@ -18,6 +18,7 @@ QUESTION = """\
   - start a daemon in the background (undo: postroom serve --stop)
   - add Postroom's tools, skill and hooks to your agent program (undo: postroom setup {program} --remove)
   - let the agent use those tools without asking, in that launch only
+  - give agents and their checks copies of your project's local PostgreSQL database (undo: postroom team clean)
 """
 PROMPT = "Go ahead? [Y/n]: "
 AGREED = "From now on, `run` sets Postroom up and pre-approves its tools. To undo: postroom run --forget"

@@ -10,7 +10,7 @@ from typing import Literal
 
 from postroom.checking.configuration import configure
 from postroom.checking.leaks import Search
-from postroom.checking.local_copy.copy import read_secret_files
+from postroom.checking.local_copy.settings import read_secret_files
 from postroom.core import settings_loader
 from postroom.core.data_folder import data_folder
 from postroom.core.file_locks import exclusively

@@ -32,6 +32,8 @@ class TeamOptions:
     directory: str
     """Where `postroom run` is called."""
     check_timeout_s: int | None = None
+    allow: list[str] = field(default_factory=list)
+    no_sandbox: bool = False
 
 
 @dataclass(kw_only=True)

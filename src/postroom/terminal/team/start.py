@@ -46,6 +46,10 @@ def list_run_arguments(options: TeamOptions, name: str, queue: str, command: lis
     arguments = ["--name", name, "--queue", queue, "--worktree", "--check", options.check]
     for assignment in options.env:
         arguments += ["--env", assignment]
+    for entry in options.allow:
+        arguments += ["--allow", entry]
+    if options.no_sandbox:
+        arguments.append("--no-sandbox")
     if options.check_timeout_s:
         arguments += ["--check-timeout", f"{options.check_timeout_s}s"]
     if options.prepare is not None:

@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from postroom.checking.verify.environment.installed import copy_installed, list_ignored, list_installed
+from postroom.checking.verify.environment.links import Follows
 from postroom.checking.verify.environment.relocation import Relocation
 from postroom.core.files import write_atomically
 from postroom.errors import Conflict
@@ -23,7 +24,9 @@ _UNFINISHED = "postroom-copying"
 """In a worktree's git directory, until its copy is whole."""
 
 
-def provide_worktree(clone: Repository, name: str, *, say: Callable[[str], None]) -> Repository:
+def provide_worktree(
+    clone: Repository, name: str, *, say: Callable[[str], None], follows: Follows | None = None
+) -> Repository:
     """Make the worktree and the branch for an agent's name, or return the ones that it has."""
     try:
         with locked(clone.git_dir):  # `git worktree add` fails beside another one
@@ -35,7 +38,7 @@ def provide_worktree(clone: Repository, name: str, *, say: Callable[[str], None]
         _restrict_access(worktree.folder, like=clone.folder)
         if (worktree.own_git_dir / _UNFINISHED).exists():
             say(f"Copying the ignored files of {clone.folder} into {name}'s worktree…")
-            _copy_environment(clone, worktree, say)
+            _copy_environment(clone, worktree, say, follows)
     except GitError as error:
         raise Conflict(f"there is no worktree for {name}: {error}", hint="git worktree list") from None
 
@@ -143,19 +146,23 @@ def _restrict_access(folder: Path, *, like: Path) -> None:
             folder.chmod(stat.S_IMODE(status.st_mode) & ~denied)
 
 
-def _copy_environment(clone: Repository, worktree: Repository, say: Callable[[str], None]) -> None:
+def _copy_environment(
+    clone: Repository, worktree: Repository, say: Callable[[str], None], follows: Follows | None
+) -> None:
     if not (worktree.own_git_dir / "index").exists():  # a launch was killed during the checkout
         (worktree.own_git_dir / "index.lock").unlink(missing_ok=True)
         _check_out(clone, worktree)
     submodules = list(check_out_submodules(clone, worktree))
-    installed = list_installed(clone, clone, clone.resolve("HEAD"), inner=_list_ignored_in(clone, submodules))
+    inner = _list_ignored_in(clone, submodules)
+    installed = list_installed(clone, clone, clone.resolve("HEAD"), inner=inner, follows=follows)
     for path in [*list_ignored(worktree), *_list_ignored_in(worktree, submodules)]:  # an interrupted copy's
         delete(worktree.folder / path)
     for folder in sorted(installed.versions):
         (worktree.folder / folder).mkdir(parents=True, exist_ok=True)
         for origin in {clone.folder, installed.origin}:
             _restrict_access(worktree.folder / folder, like=origin / folder)
-    copy_installed(installed, Relocation({clone.folder, installed.origin}, worktree.folder), worktree.folder)
+    relocation = Relocation({clone.folder, installed.origin}, worktree.folder, installed.followed)
+    copy_installed(installed, relocation, worktree.folder)
     record_copy(worktree, installed.tops)
     (worktree.own_git_dir / _UNFINISHED).unlink()
     if installed.left_out:

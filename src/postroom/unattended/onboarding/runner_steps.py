@@ -206,7 +206,7 @@ class RunnerSteps:
         if sandboxing.choose_sandbox(wanted, runner=runner, data=self.settings.data, dialog=self.dialog):
             self.plan.set_runner(sandbox=True, wrapper=None)
         else:
-            self.plan.set_runner(sandbox=wanted)
+            self.plan.set_runner(sandbox=False)
 
     def _review_tools(self) -> list[str]:
         """Keep `install_tools` only if the recipe needs it. Return notes on the tools that the trial has dropped."""

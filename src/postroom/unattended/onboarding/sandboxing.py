@@ -11,39 +11,27 @@ from postroom.sandbox.bubblewrap import find_obstacle
 
 
 def choose_sandbox(wanted: bool | None, *, runner: Runner, data: Path, dialog: Dialog) -> bool:
-    """Return whether to use the sandbox. `wanted` is the flag, if one was given.
-
-    With neither a flag nor a person to ask, it is on only where the program can reach its model from inside.
-    """
+    """Return whether to use the sandbox. `wanted` is the flag, if one was given. Only a person can go without one."""
     if wanted is False:
         return False
-    obstacle = find_obstacle()
-    if obstacle and wanted:
-        raise Invalid(obstacle, hint="postroom init --no-sandbox")
-    if obstacle:
-        dialog.say(f"There will be no sandbox: {obstacle}")
-        return False
-    if wanted:
+    if obstacle := find_obstacle():
+        if not wanted and dialog.may_ask:
+            dialog.say(f"The sandbox cannot be used: {obstacle}")
+            if dialog.confirm("Let the agent and its code run with all your rights?", default=False):
+                return False
+        raise Invalid(obstacle, hint="to let the agent run with all your rights, add --no-sandbox")
+    if wanted or not dialog.may_ask:
         return True
 
-    variant = variants(runner)[0]
-    is_known_program = program_of(variant).is_known
-    lacks_login = needs_login(variant, data)
-    if dialog.may_ask:
-        dialog.say(
-            "In the sandbox, the agent may run any command. It works on a copy of this repository, cannot read your "
-            "personal files, and can connect only to allowed hosts."
-        )
-        if lacks_login:
-            dialog.say(f"{runner.program} needs a login of its own there, or an API key.")
-        answer = dialog.confirm("Use the sandbox?", default=is_known_program)
-        dialog.say()
-        return answer
-    if is_known_program and not lacks_login:
-        return True
-    reason = f"{runner.program} is not logged in there" if lacks_login else "a program of your own may need your files"
-    dialog.say(f"There will be no sandbox, since {reason}. --sandbox turns it on.")
-    return False
+    dialog.say(
+        "In the sandbox, the agent may run any command. It works on a copy of this repository, cannot read your "
+        "personal files, and can connect only to allowed hosts."
+    )
+    if needs_login(variants(runner)[0], data):
+        dialog.say(f"{runner.program} needs a login of its own there, or an API key.")
+    answer = dialog.confirm("Use the sandbox?", default=True)
+    dialog.say()
+    return answer
 
 
 def list_logins(runner: Runner, data: Path) -> list[str]:

@@ -61,6 +61,7 @@ class Target:
             "serves": [location.repository],
             "publish_to": NAME,
             "base": f"origin/{base}",
+            "sandbox": False,  # the agent is Postroom's own script, and runs nothing of the repository
             "program": PYTHON[0],
             "arguments": [*PYTHON[1:], "postroom.unattended.rehearsal.agent", stage.name.title],
             **(

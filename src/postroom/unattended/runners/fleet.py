@@ -200,7 +200,7 @@ class Member:
         if self.is_disk_full:
             return f"disk full at {data}"
         if runner.sandbox and not shutil.which("bwrap"):
-            return bubblewrap.find_obstacle()
+            return f"{bubblewrap.find_obstacle()}. To run with all your rights instead: postroom init --update"
         if isolation_of(runner, data).daemon_socket == SHARED_SOCKET:
             share_socket(data)
         return None

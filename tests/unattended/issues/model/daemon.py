@@ -74,7 +74,7 @@ class Daemon:
         runner = {"name": "fixer", "queues": ["inbox"], "repository": f"{self.data}/shop", "base": "origin/main"}
         arguments = ["-c", AGENT, "agent", str(self.data), url.rpartition(":")[2], sys.executable]
         runner |= {"program": "bash", "arguments": arguments}
-        runner |= {"runs_an_hour": 10_000, "at_once": 2}
+        runner |= {"runs_an_hour": 10_000, "at_once": 2, "sandbox": False}
         runner |= {"publish_to": "forge", "check": "true", "author": "bot <bot@example.test>"}
         signing = {"commit.gpgSign": "true", "gpg.format": "ssh", "user.signingKey": write_key(self.data / "key")}
         for name, value in signing.items():

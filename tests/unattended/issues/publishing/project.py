@@ -28,7 +28,16 @@ def configure(data, hosted, *, account="bot", runner=(), **source):
     settings = {
         "format": FORMAT,
         "source": [{"name": "forge", **access, "replies": True, "publish": True, **source}],
-        "runner": [{"name": "fixer", "queues": ["inbox"], **agent, "check": "test -f README.md", **dict(runner)}],
+        "runner": [
+            {
+                "name": "fixer",
+                "queues": ["inbox"],
+                "sandbox": False,
+                **agent,
+                "check": "test -f README.md",
+                **dict(runner),
+            }
+        ],
     }
     (data / "postroom.toml").write_text(tomlkit.dumps(settings))
 

@@ -43,6 +43,7 @@ class Site:
     async def serving(self, environment=None, names=("fixer",), **settings):
         runner = {
             "queues": ["inbox"],
+            "sandbox": False,
             "program": self.program,
             "arguments": ALLOW_SHELL.get(self.program, []),
             "allow_tools": ["edit", "execute"],

@@ -2,7 +2,7 @@
 
 import os
 import posixpath
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 
 from postroom.checking.verify.environment.installed import Installed, copy_in_threads
@@ -36,6 +36,9 @@ class CopiedWorkspace:
         self._root = folder / "copy" / (clone.name.lstrip(".") or "project")
         self._files = UntrustedFolder(self._root)
         self._clone = Clone(source=source, folder=self._root, git_dir=folder / "git", indexes=folder / "indexes")
+        # The parent has the links to the clone's neighbours.
+        borrowed = [self._root.parent, *self._clone.borrowed(())]
+        self._area = Area(self._root, writable=[self._clone.git_dir], read_only=borrowed)
         self._listings = Listings(source)
         self._refs = source.refs(*SHARED_REFS)
         self._mirror = Mirror(self._root, folder / "mirror.json")
@@ -45,15 +48,15 @@ class CopiedWorkspace:
         self._times = self._read_times()
         self._is_first_checkout = True
         self._is_untouched = False
-        self.relocation = Relocation({clone, installed.origin}, self._root)
-        self.own_values: Mapping[str, str] = {}
-        """The variables that get other values in the copies of the ignored `.env` files."""
+        self.relocation = Relocation({clone, installed.origin}, self._root, installed.followed)
+        self.own_values: Callable[[str], Mapping[str, str]] = lambda path: {}
+        """Returns the variables that get other values in the copy of an ignored `.env` file."""
         self.changed_meanwhile: set[str] = set()
         """The installed files that later runs lack, since a run has written them and the original has changed too."""
 
     @property
     def area(self) -> Area:
-        return Area(self._root)
+        return self._area
 
     @property
     def tracked(self) -> Collection[str]:
@@ -62,6 +65,11 @@ class CopiedWorkspace:
     @property
     def tags(self) -> dict[str, str]:
         return {name: target for name, target in self._refs.items() if name.startswith("refs/tags/")}
+
+    def share(self, *, writable: Collection[Path], read_only: Collection[Path]) -> None:
+        """Let commands in a sandbox use further paths."""
+        area = self._area
+        self._area = Area(area.root, [*area.writable, *writable], [*area.read_only, *read_only])
 
     def checkout(self, commit: str, recipe: Recipe, *, is_narrowed: bool = False) -> None:
         if self._listings.changes_submodule(self._own_commit, commit):
@@ -211,12 +219,12 @@ class CopiedWorkspace:
 
     def _copy(self, path: str) -> None:
         origin = self._installed.origin_of(path)
-        status = os.lstat(f"{origin}/{path}")
+        status = self._installed.stat(path)
         version = version_of(self._installed.versions, path)
         if stamp(status) != version and not self._is_first_checkout:
             self.changed_meanwhile.add(path)
             return
         self.relocation.copy(origin, path, status)
         if path in self._installed.tops and is_settings_file(path):
-            replace_values(self._root / path, self.own_values)
+            replace_values(self._root / path, self.own_values(path))
         self._mirror.note(path, version)

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from postroom.checking.verify.environment.caches import is_bytecode
+from postroom.checking.verify.environment.links import Follows, UsersData, find_outside_target
 from postroom.checking.verify.environment.mirror import FOLDER, Versions, add_path, list_folder, stamp
 from postroom.checking.verify.environment.relocation import Relocation
 from postroom.git.generated import is_environment
@@ -40,6 +41,13 @@ class Installed:
     """Each path with its reason."""
     not_checked_out: set[str] = field(default_factory=set)
     """The tracked files that a sparse checkout leaves out. A partial clone does not even have their content."""
+    followed: dict[str, Path] = field(default_factory=dict)
+    """The links out of the clone whose targets are copied in their place, with those targets."""
+    outside_links: dict[str, Path] = field(default_factory=dict)
+    """The other links out of the clone."""
+
+    def stat(self, path: str) -> os.stat_result:
+        return os.stat(f"{self.origin_of(path)}/{path}", follow_symlinks=path in self.followed)
 
     def origin_of(self, path: str) -> Path:
         while path not in self.tops:
@@ -50,10 +58,13 @@ class Installed:
 class _Tree:
     """Reads an ignored file, or a folder with its content. Of one that is over the limit, it reads only that much."""
 
-    def __init__(self, origin: Path, top: str) -> None:
+    def __init__(self, origin: Path, top: str, follows: Follows) -> None:
         self.versions: Versions = {}
         self.left_out: list[str] = []
+        self.followed: dict[str, Path] = {}
+        self.outside_links: dict[str, Path] = {}
         self.size = 0
+        self._follows = follows
         self._origin = origin
         self._top = origin / top
         self._folders: list[str] = []
@@ -68,7 +79,13 @@ class _Tree:
     def _choose(self, folder: str, entries: dict[str, os.stat_result]) -> dict[str, int]:
         """Return the versions of those entries that are to be copied."""
         versions = {}
-        for name, status in entries.items():
+        for name, own_status in entries.items():
+            status = own_status
+            if stat.S_ISLNK(status.st_mode):
+                followed = self._follow(posixpath.join(folder, name), status)
+                if followed is None:
+                    continue
+                status = followed
             if stat.S_ISREG(status.st_mode) or stat.S_ISLNK(status.st_mode):
                 versions[name] = stamp(status)
                 self.size += status.st_size + _BYTES_PER_FILE
@@ -80,6 +97,25 @@ class _Tree:
                 versions[name] = FOLDER
                 self._folders.append(path)
         return versions
+
+    def _follow(self, path: str, status: os.stat_result) -> os.stat_result | None:
+        """Return the status of what is copied for a link, or None if it is left out."""
+        link = self._origin / path
+        try:
+            target = find_outside_target(self._origin, path)
+            if target is None:
+                return status
+            if not self._follows(link, target):
+                self.outside_links[path] = target
+                return status
+            above = [self._origin, *(real for name, real in self.followed.items() if path.startswith(f"{name}/"))]
+            if any(folder.is_relative_to(target) for folder in above):
+                self.left_out.append(f"{path} (a link to a folder that contains it)")
+                return None
+            self.followed[path] = target
+            return target.stat()
+        except FileNotFoundError:  # another program has just removed it
+            return None
 
     def _read_folder(self, folder: str) -> dict[str, os.stat_result]:
         try:
@@ -99,11 +135,18 @@ class _Tree:
 
 
 def list_installed(
-    clone: Repository, work_tree: Repository, commit: str, omit: Container[str] = (), *, inner: list[str] | None = None
+    clone: Repository,
+    work_tree: Repository,
+    commit: str,
+    omit: Container[str] = (),
+    *,
+    inner: list[str] | None = None,
+    follows: Follows | None = None,
 ) -> Installed:
     """`work_tree` stands in for the clone, and has the `commit` of its present files. `omit` has outermost paths.
 
-    `inner` has the paths to take from submodules, which are otherwise taken whole.
+    `inner` has the paths to take from submodules, which are otherwise taken whole. By default, the links that lead to
+    the user's data are followed.
     """
     own = [*list_ignored(work_tree), *(Listings(work_tree).submodules(commit) if inner is None else inner)]
     origins = dict.fromkeys(own, clone.folder)
@@ -119,7 +162,8 @@ def list_installed(
             elif (clone.folder / path).parent.is_dir():
                 origins.setdefault(path, clone.main_folder)
 
-    trees = {path: _Tree(origin, path) for path, origin in origins.items() if path not in omit}
+    follows = follows or UsersData().is_behind
+    trees = {path: _Tree(origin, path, follows) for path, origin in origins.items() if path not in omit}
     room = MAX_BYTES
     for path, tree in sorted(trees.items(), key=lambda item: item[1].size):
         room -= tree.size
@@ -131,6 +175,8 @@ def list_installed(
             add_path(installed.versions, path, tree.top_version)
             installed.versions |= tree.versions
             installed.tops[path] = origins[path]
+            installed.followed |= tree.followed
+            installed.outside_links |= tree.outside_links
     return installed
 
 
@@ -142,9 +188,8 @@ def copy_installed(installed: Installed, relocation: Relocation, target: Path) -
         paths += [posixpath.join(folder, name) for name, version in versions.items() if version != FOLDER]
 
     def copy(path: str) -> None:
-        origin = installed.origin_of(path)
         try:
-            relocation.copy(origin, path, os.lstat(f"{origin}/{path}"))
+            relocation.copy(installed.origin_of(path), path, installed.stat(path))
         except (FileExistsError, FileNotFoundError):  # the worktree's branch tracks it, or it has just been removed
             pass
         except PermissionError:

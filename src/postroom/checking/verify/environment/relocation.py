@@ -7,7 +7,7 @@ import re
 import shutil
 import stat
 import sys
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO
@@ -27,12 +27,14 @@ _LIBC = ctypes.CDLL(None) if sys.platform == "darwin" else None
 class Relocation:
     """Moves paths from some `origins`, such as a worktree and its main clone, to the folder `target`."""
 
-    def __init__(self, origins: Collection[Path], target: Path) -> None:
+    def __init__(self, origins: Collection[Path], target: Path, followed: Mapping[str, Path] | None = None) -> None:
+        """`followed` has further origins, by their places in the target."""
         self._target = target
         self._replacements = {}
-        for origin in origins:
-            self._replacements[quote(os.fsencode(origin)).encode()] = quote(os.fsencode(target)).encode()  # in a URL
-            self._replacements[os.fsencode(origin)] = os.fsencode(target)
+        moves = {origin: target / path for path, origin in (followed or {}).items()} | dict.fromkeys(origins, target)
+        for origin, place in moves.items():
+            self._replacements[quote(os.fsencode(origin)).encode()] = quote(os.fsencode(place)).encode()  # in a URL
+            self._replacements[os.fsencode(origin)] = os.fsencode(place)
         paths = sorted(self._replacements, key=len, reverse=True)  # a worktree may be inside its clone
         alternatives = b"|".join(map(re.escape, paths))
         self._pattern = re.compile(rb"(?<![\w.-])(?:%s)(?![\w.+@~\x80-\xff-])" % alternatives)

@@ -143,6 +143,7 @@ class CheckCommand:
             script = self._instrument.wrap(script, watch.folder)
         area = self._shell.area
         shell = replace(self._shell, area=area._replace(writable=[*area.writable, watch.folder]), prelude=prelude)
+        shell.isolation.reset()
         return shell.run(script, step=step, directory=self._check.directory, needs=needs_of(self._check))
 
     def _with_report_files(self, result: CheckResult, files: list[Path]) -> CheckResult:

@@ -8,7 +8,9 @@ from pathlib import Path
 
 from postroom.core.files import warn_on_error
 from postroom.core.process import inspection_errors
+from postroom.core.untrusted import UntrustedFolder
 
+MAX_NOTES_BYTES = 16 * 1024 * 1024
 _LOCAL_PORT = re.compile(rb"(?m)^(?:localhost|(?:::ffff:)?127\.[\d.]+|0\.0\.0\.0|::1?|) (\d{1,5})$")
 _RUNTIME = re.compile(r"(?i)/(python|pypy|uwsgi|node|bun|deno|ruby|php|perl|java|dotnet|beam)[^/]*$|/go-build")
 _DATABASE = re.compile(r"/(postgres|mysqld|mariadbd|mongod|redis-server|valkey-server)[^/]*$")
@@ -20,7 +22,11 @@ class OtherServers:
 
     checkouts: Collection[Path]
     own: Path
+    reachable: Collection[int] | None = None
+    """In a sandbox, the only ports that lead outside."""
     contacted: set[str] = field(default_factory=set)
+    asked_ports: set[int] = field(default_factory=set)
+    """Those of this machine to which the tests have tried to connect."""
 
     @contextmanager
     def watch(self, folder: Path) -> Iterator[None]:
@@ -30,12 +36,18 @@ class OtherServers:
         servers = self._list_servers()
         yield
         with warn_on_error(__name__, "cannot read the tests' connections, so no other server is reported"):
-            if ports := set(map(int, _LOCAL_PORT.findall(notes.read_bytes()))):
+            ports = set(map(int, _LOCAL_PORT.findall(UntrustedFolder(folder).read(notes.name, MAX_NOTES_BYTES))))
+            self.asked_ports |= ports
+            if self.reachable is not None:
+                ports.intersection_update(self.reachable)
+            if ports:
                 servers |= self._list_servers()
                 self.contacted |= {f"{checkout} (port {port})" for checkout, port in servers if port in ports}
 
     def _list_servers(self) -> set[tuple[Path, int]]:
         """Ask each process by itself, since on a Mac only root may list all connections."""
+        if self.reachable is not None and not self.reachable:
+            return set()
         import psutil
 
         servers = set()

@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from postroom.checking.local_copy.templates import choose_name
 from postroom.git.repository import Git, Repository
 from postroom.terminal.checker.bases import DefaultBranch
 from postroom.terminal.worktrees.provenance import AGENT_FILE, WorktreeRecord, read_records
@@ -28,6 +29,12 @@ class AgentPlace:
     @property
     def folder(self) -> Path:
         return Path(self.record.folder)
+
+    @property
+    def owners(self) -> list[str]:
+        """The values of `{name}` for the agent and for its checks."""
+        agent = self.record.name
+        return [choose_name(self.folder, agent=agent, role=""), choose_name(self.folder, agent=agent, role="check")]
 
     @property
     def trash(self) -> Path:

@@ -5,8 +5,10 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from postroom.checking.local_copy.databases.addresses import find_addresses
+from postroom.checking.local_copy.databases.copies import Ledger, open_session
 from postroom.checking.local_copy.ports import release_ports
-from postroom.checking.local_copy.templates import choose_name
+from postroom.checking.local_copy.settings import list_settings
 from postroom.core.file_locks import exclusively
 from postroom.core.files import write_atomically
 from postroom.git import local_copies
@@ -28,7 +30,7 @@ class CleanReport:
     kept: list[Leftover] = field(default_factory=list)
     failed: list[Leftover] = field(default_factory=list)
     databases: list[str] = field(default_factory=list)
-    """The values of `{name}` with which `--prepare` has run for the removed worktrees."""
+    """The values of `{name}` with which `--prepare` has made databases that Postroom has not recorded."""
     warnings: list[str] = field(default_factory=list)
 
 
@@ -108,20 +110,34 @@ class _Removal:
         elif leftover.kind == "copy":
             with locked(Path(leftover.name), timeout_s=COPY_TIMEOUT_S):
                 local_copies.empty(Path(leftover.name))
+        elif leftover.kind == "database":
+            self._drop_database(self._places[leftover.agent], leftover.name)
         else:
             delete(Path(leftover.name))
+
+    def _drop_database(self, place: AgentPlace, name: str) -> None:
+        """No password is recorded, so it comes from the clone's settings."""
+        servers = [address.server for address in find_addresses(list_settings(self._clone, {}))]
+        for owner in place.owners:
+            ledger = Ledger(self._data, owner)
+            for entry in ledger.read():
+                if entry.name == name:
+                    server = next((server for server in servers if server == entry.server), entry.server)
+                    with open_session(server) as session:
+                        ledger.drop(session, entry)
 
     def _remove_worktree(self, place: AgentPlace) -> None:
         """A worktree that was half deleted would look like uncommitted work, so it is renamed first."""
         place.record.save(self._clone)  # git is about to forget which branches were made there
-        has_database = bool(place.git_dir and (place.git_dir / PREPARED_FILE).exists())
+        is_prepared = bool(place.git_dir and (place.git_dir / PREPARED_FILE).exists())
+        has_database = is_prepared and not Ledger(self._data, place.owners[0]).read()
         with locked(self._clone.git_dir):
             if place.folder.exists():
                 delete(place.trash)
                 place.folder.rename(place.trash)
             self._clone("worktree", "remove", "--force", str(place.folder))
         if has_database:
-            self._report.databases += _list_names(place)
+            self._report.databases += place.owners
 
     def _delete_trash(self, place: AgentPlace) -> None:
         try:
@@ -136,11 +152,6 @@ class _Removal:
             return
         if not place.folder.exists():
             ClaimLog(self._data, place.folder).delete()
-            release_ports(self._data, _list_names(place))
+            release_ports(self._data, place.owners)
         if not is_needed:
             place.record.delete(self._clone)
-
-
-def _list_names(place: AgentPlace) -> list[str]:
-    agent = place.record.name
-    return [choose_name(place.folder, agent=agent, role=""), choose_name(place.folder, agent=agent, role="check")]

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Literal
 from urllib.parse import unquote
 
+from postroom.checking.local_copy.databases.copies import Ledger
 from postroom.checking.local_copy.folder import list_local_folders
 from postroom.git.repository import Repository
 from postroom.terminal.checker.bases import BASES, HANDED_OVER, ref_of
@@ -30,7 +31,7 @@ _RUNNERS_PREFIX = "postroom/"
 class Leftover:
     """One thing that may be removed, unless it has a `reason` to stay."""
 
-    kind: Literal["worktree", "branch", "ref", "copy", "folder", "stash"]
+    kind: Literal["worktree", "branch", "ref", "copy", "database", "folder", "stash"]
     name: str
     agent: str = ""
     commit: str = ""
@@ -86,7 +87,8 @@ class _Judge:
         worktrees = [self._describe_worktree(place, place.git_dir) for place in self._places if place.git_dir]
         kept = {worktree.agent for worktree in worktrees if worktree.reason}
         branches = self._list_branches(kept)
-        return [*worktrees, *branches, *self._list_refs(kept), *self._list_folders(kept), *self._list_stashes()]
+        others = [*self._list_refs(kept), *self._list_folders(kept), *self._list_databases(kept)]
+        return [*worktrees, *branches, *others, *self._list_stashes()]
 
     def _describe_worktree(self, place: AgentPlace, git_dir: Path) -> Leftover:
         use = self._usage.of_folder(place.folder) or self._usage.of_agent(place.record.name)
@@ -171,6 +173,14 @@ class _Judge:
             if branch in self._owners:
                 command = shlex.join(["git", "stash", "drop", stash])
                 yield Leftover(kind="stash", name=stash, reason=f"it was stashed on {branch}", command=command)
+
+    def _list_databases(self, kept: set[str]) -> Iterator[Leftover]:
+        for place in self._places:
+            name = place.record.name
+            reason = f"{name}'s worktree is kept" if name in kept else self._usage.of_agent(name)
+            for owner in place.owners:
+                for entry in Ledger(self._data, owner).read():
+                    yield Leftover(kind="database", name=entry.name, agent=name, reason=reason)
 
     def _list_folders(self, kept: set[str]) -> Iterator[Leftover]:
         for place in self._places:

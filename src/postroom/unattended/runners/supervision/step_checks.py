@@ -77,6 +77,7 @@ class StepChecks:
             run_id=self._job.id,
             verdict="checking",
             check=observations.check_command if run.checks.has_results(step.commit) else None,
+            is_sandboxed=self._job.config.sandbox_config.sandbox,
             directory=folder,
             clone=folder,
             repository=self._repository,
