@@ -74,6 +74,9 @@ bench-local: .venv/ready ## Measure `postroom verify --local` against typing the
 bench-done: .venv/ready ## Measure what `postroom run --check` and `--worktree` cost an agent in a terminal (10 minutes)
 	@$(MEASURE) bench/done_speed.py $(ARGS)
 
+bench-confinement: .venv/ready postgresql ## Measure what the sandbox and a database's copy add to an agent's check (3 minutes)
+	@$(MEASURE) bench/confinement_speed.py $(ARGS)
+
 bench-panes: .venv/ready tmux ## Measure `postroom team start`, for a new team and after a crash (2 minutes)
 	@$(MEASURE) bench/team_start.py $(ARGS)
 
