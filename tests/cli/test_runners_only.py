@@ -81,6 +81,7 @@ def test_missing_tools_and_services_are_named_and_not_installed(tmp_path):
         queues = ["q"]
         program = "/bin/true"
         repository = "{tmp_path}"
+        sandbox = false
         environment = {{ PATH = "{tmp_path}" }}
         checks = [
             {{ command = "a", services = ["redis"], tools = {{ python = "3.99", node = "999" }} }},
