@@ -11,10 +11,11 @@ Kind = Literal["start", "completion", "verify"]
 MARKER = "POSTROOM_CHECKER"
 """The variable in which the processes of a check have their checker's id."""
 Activity = Literal[
-    "running", "behind_agent", "behind_local", "behind_other", "behind_limit", "behind_question", "paused"
+    "running", "behind_own", "behind_agent", "behind_local", "behind_other", "behind_limit", "behind_question", "paused"
 ]
 _ACTIVITIES: dict[Activity, str] = {
     "running": "runs ({estimate})",
+    "behind_own": "waits for an earlier run, such as that on the starting commit ({estimate})",
     "behind_agent": "waits for {holder}'s check ({estimate})",
     "behind_local": "waits for a `postroom verify --local` ({estimate})",
     "behind_other": "waits for another check of this repository ({estimate})",

@@ -114,7 +114,11 @@ class CheckRunner:
     def _run_once(self, submission: Submission, is_cancelled: Callable[[], bool], show: OnProgress) -> Result:
         launch = self._launch
         root = submission.root
-        with lock_local_folder(Path(launch.sandbox.data), root, while_waiting=show) as folder:
+
+        def show_wait(wait: CheckProgress) -> None:
+            show(replace(wait, state="behind_own") if wait.holder == launch.agent else wait)
+
+        with lock_local_folder(Path(launch.sandbox.data), root, while_waiting=show_wait) as folder:
             if self._last_pass and self._serves(self._last_pass, submission, folder):
                 logger.info("The check of %.7s reuses an earlier pass of the same files", submission.commit)
                 return self._last_pass.result
@@ -122,7 +126,7 @@ class CheckRunner:
             if submission.is_users and self.must_learn_hosts():
                 is_apart = False
             with take_turn_to_test(
-                folder, root, while_waiting=show, at_once=launch.at_once, agent=launch.agent, is_apart=is_apart
+                folder, root, while_waiting=show_wait, at_once=launch.at_once, agent=launch.agent, is_apart=is_apart
             ) as say:
                 duration_s = self._record.read_duration()
                 ends_at = time.time() + duration_s if duration_s else None
