@@ -71,6 +71,9 @@ def test_a_review_and_a_question_outlive_the_upgrade(gitea, database_url, versio
         wait_for(lambda: "feedback" in {each.kind for each in boss.list_todos().todos})
     before = (tmp_path / "journal").read_text()
     (tmp_path / "release").write_text("new\n")
+    if version == "0.3.0":  # it had no sandbox, and the agent writes its journal outside the workspace
+        config = tmp_path / "postroom.toml"
+        config.write_text(config.read_text().replace("[[runner]]\n", "[[runner]]\nsandbox = false\n"))
 
     with daemon(tmp_path, database_url) as boss:
         boss.request("PATCH", f"/v1/queues/{name}", {"paused": False})
