@@ -21,6 +21,7 @@ from postroom.client.model import (
     WaitFor,
 )
 from postroom.client.transport import MAX_WAIT_S
+from postroom.core.redaction import redact_request
 from postroom.errors import Invalid
 
 
@@ -178,7 +179,7 @@ class TodoVerbs(Verbs):
 
     async def cancel(self, id: str | Todo, *, reason: str | None = None) -> Todo:
         """Cancel an unfinished todo. Its owner finds out at the next heartbeat."""
-        return await self._on_todo("POST /v1/todos/{id}/cancel", id, reason=reason)
+        return await self._on_todo("POST /v1/todos/{id}/cancel", id, **redact_request({"reason": reason}))
 
     async def retry(self, id: str | Todo) -> Todo:
         """Requeue a failed, dead or cancelled todo, and reset its attempts."""

@@ -19,9 +19,11 @@ from pydantic import (
 from pydantic_core import from_json, to_json
 
 from postroom.core import text
+from postroom.core.redaction import redact_message
 
 MAX_JSON_BYTES = 1024 * 1024
 MAX_NOTE = 10_000
+_CUT = f" [cut at {MAX_NOTE:,} characters]"
 _TIME = TypeAdapter(AwareDatetime)
 _TOO_LATE = datetime(9999, 1, 1, tzinfo=UTC)
 _LAST_SHOWN = datetime(9999, 12, 30, tzinfo=UTC).timestamp()
@@ -74,11 +76,27 @@ def _clean_json(value: Any) -> Any:
     if data is None or b"\\u0000" in data:
         value = text.clean(value)
         data = to_json(value)
-    return value if len(data) <= MAX_JSON_BYTES else "(left out, since it was over 1 MiB)"
+    if len(data) > MAX_JSON_BYTES:
+        raise ValueError(describe_excess(len(data)))
+    return value
+
+
+def describe_excess(size: int) -> str:
+    """Say why a result of so many bytes is refused."""
+    return f"it has {size:,} bytes as JSON, and the limit is 1 MiB; store it elsewhere, and give its address"
 
 
 def _clean_note(value: Any) -> Any:
-    return text.clean(value[:MAX_NOTE]) if isinstance(value, str) else value
+    if not isinstance(value, str):
+        return value
+    if len(value) > MAX_NOTE:
+        value = value[: MAX_NOTE - len(_CUT)] + _CUT
+    return text.clean(value)
+
+
+def _clean_reason(value: Any) -> Any:
+    """Redact before the cut, which could leave half of a secret."""
+    return _clean_note(redact_message(value[: 2 * MAX_NOTE])) if isinstance(value, str) else value
 
 
 Time = Annotated[int, PlainSerializer(show_time, return_type=str)]
@@ -94,10 +112,13 @@ Json = Annotated[Any, AfterValidator(check_json)]
 """A JSON value of at most 1 MiB."""
 
 CleanJson = Annotated[Any, BeforeValidator(_clean_json)]
-"""A JSON value that is never refused: what cannot be stored is replaced."""
+"""A JSON value of at most 1 MiB, in which the characters that cannot be stored are replaced."""
 
 Note = Annotated[str, BeforeValidator(_clean_note)]
-"""A text that is never refused: it is cleaned and cut."""
+"""A text that is never refused: it is cleaned, and says so if it is cut."""
+
+Reason = Annotated[str, BeforeValidator(_clean_reason)]
+"""A note that is shown to others, and is therefore redacted too."""
 
 QueueName = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9._/-]{0,127}$")]
 

@@ -1,4 +1,4 @@
-"""Recognize secrets, and replace them in what a run prints or reports."""
+"""Recognize secrets, and replace them in text that is stored, shown to others or sent away."""
 
 import json
 import os
@@ -6,6 +6,7 @@ import re
 import shlex
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from functools import lru_cache
 from itertools import pairwise
 from typing import Any
 from urllib.parse import unquote
@@ -52,6 +53,8 @@ _MIN_CONFIDENTIAL_LINE = 32
 _SHELL_WORD = re.compile(r"""(?:[^\s;&|()<>'"\\]|\\.|'[^']*'|"(?:\\.|[^"\\])*")+""", re.DOTALL)
 _SHELL_ASSIGNMENT = re.compile(r"(?:--?[\w-]+=(?=\w+=))?([\w.-]+)=(.+)", re.DOTALL)
 """Also the last one in `--env=NAME=value`."""
+_MESSAGE_FIELDS = ("note", "question", "reason")
+"""The fields of a request in which a client explains something, and may quote an error."""
 _HEADER = re.compile(r"(?i)\b(?:bearer|basic|[\w-]*(?:token|api-?key):) +(\S+)$")
 
 
@@ -71,6 +74,11 @@ def find_in_setting(name: str, value: str) -> list[str]:
         return []
     whole = [value] if SECRET_NAME.search(name) else []
     return [*whole, *find_passwords(value), *filter(_RANDOM.search, _LONG_WORD.findall(value))]
+
+
+def find_in_variable(name: str, value: str) -> list[str]:
+    """Return the secret parts of an inherited variable. Its value may look random, and be no secret."""
+    return find_in_setting(name, value) if SECRET_NAME.search(name) else find_passwords(value)
 
 
 def find_in_file(path: str, text: str, *, is_confidential: bool = False) -> dict[str, str]:
@@ -195,3 +203,29 @@ class Redactor:
             case dict():
                 return {self.text(key): self.value(item) for key, item in value.items()}
         return value
+
+
+def redact_message(text: str) -> str:
+    """Return a text for others without this process's secret variables, well-known tokens and passwords in URLs."""
+    if not text:
+        return text
+    without_secrets = _build_redactor(tuple(os.environ.items())).text(text)
+    return _URL_PASSWORD.sub(_hide_password, without_secrets)
+
+
+def redact_request(fields: Mapping[str, Any]) -> dict[str, Any]:
+    """Redact a request's note, question or reason. The client has to do that, since only it knows its variables."""
+    texts = {name: redact_message(fields[name]) for name in _MESSAGE_FIELDS if isinstance(fields.get(name), str)}
+    return {**fields, **texts}
+
+
+@lru_cache(1)
+def _build_redactor(variables: tuple[tuple[str, str], ...]) -> Redactor:
+    return Redactor(secret for name, value in variables for secret in find_in_variable(name, value))
+
+
+def _hide_password(match: re.Match[str]) -> str:
+    group = 1 if match[1] else 2
+    if re.match(r"\d+/", match[1] or ""):  # a port and a path, as in `localhost:5173/@vite/client`
+        return match[0]
+    return f"{match.string[match.start() : match.start(group)]}[redacted]{match.string[match.end(group) : match.end()]}"

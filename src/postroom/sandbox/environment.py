@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from postroom.core.caller import SESSIONS
 from postroom.core.files import expand_path, read_text
-from postroom.core.redaction import SECRET_NAME, Redactor, find_in_setting, find_passwords
+from postroom.core.redaction import SECRET_NAME, Redactor, find_in_setting, find_in_variable, find_passwords
 from postroom.sandbox.config import Environment
 
 if TYPE_CHECKING:
@@ -61,9 +61,7 @@ class Secrets:
         resolved = {name: resolve_value(value) for name, value in configured.items()}
         secrets = dict(self._values)
         for name, value in (*os.environ.items(), *resolved.items()):
-            # An inherited value may look random and be no secret.
-            may_be_secret = name in resolved or SECRET_NAME.search(name)
-            values = find_in_setting(name, value) if may_be_secret else find_passwords(value)
+            values = find_in_setting(name, value) if name in resolved else find_in_variable(name, value)
             secrets |= dict.fromkeys(values, f"the value of the variable {name}")
         return Environment(variables=self._inherited() | resolved, secrets=secrets, configured=list(resolved))
 

@@ -12,8 +12,6 @@ from postroom.worker.model import Outcome
 
 BATCH_BYTES = 1024 * 1024
 """The most bytes of results and notes in one report. A larger outcome is sent alone."""
-MAX_RESULT_BYTES = 4 * 1024 * 1024
-"""No result over 1 MiB is stored. A result this long as ASCII is certainly over, and is not sent."""
 PATIENCE_S = 1.0
 """How long outcomes wait for the report before theirs, in which one todo may wait for a lock."""
 MAX_SENDING = 4
@@ -35,8 +33,6 @@ class Reports:
             return
         if details:
             encoded = encode(details)
-            if len(encoded) > MAX_RESULT_BYTES and "result" in details:
-                encoded = encode({"result": "(left out, since it was over 1 MiB)"})
             lease.outcome |= json.loads(encoded)  # a copy, since the handler may change its result later
             lease.outcome_bytes = len(encoded)
         lease.has_ended = True
@@ -85,10 +81,8 @@ class Reports:
             logger.warning("the outcome of todo %s was refused: %s", lease.outcome["id"], error)
             self.leases.notify(error, lease.todo)
             ids = {key: lease.outcome[key] for key in ("id", "lease_id")}
-            if isinstance(error, TooLarge) and "result" in lease.outcome:  # the work is done, and must not be repeated
-                lease.outcome = ids | {"result": f"(left out: {error})"}
-            else:
-                lease.outcome = ids | {"outcome": "failed", "note": f"its result was refused: {error}"}
+            # Another attempt would repeat the handler's work, and return the same.
+            lease.outcome = ids | {"outcome": "failed", "note": f"its result was refused: {error}", "retry": False}
             await self._store(batch)
 
     async def _store(self, batch: list[Lease]) -> None:

@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import BaseModel
 
+from postroom.core.redaction import redact_message
 from postroom.core.settings import NotifyEvent
 from postroom.core.text import printable
 
@@ -88,6 +89,6 @@ class NotifyResult:
 
 
 def excerpt(text: str, length: int) -> str:
-    """Return untrusted text as one short line. A zero-width space keeps `@everyone` from mentioning anybody."""
-    line = printable(" ".join(text.split()))
+    """Return untrusted text as one short, redacted line. A zero-width space keeps `@everyone` from being a mention."""
+    line = printable(" ".join(redact_message(text).split()))
     return (line if len(line) <= length else f"{line[: length - 1]}…").replace("@", "@\u200b")

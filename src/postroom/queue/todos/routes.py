@@ -7,7 +7,7 @@ from pydantic import Field
 from typing_extensions import TypedDict
 
 from postroom.core.auth.model import Caller
-from postroom.core.fields import Id, Key, Note
+from postroom.core.fields import Id, Key, Reason
 from postroom.core.operations import Operations, render
 from postroom.core.streams import Stream
 from postroom.errors import Contended, Invalid, PostroomError
@@ -143,7 +143,7 @@ async def retry(id: Id, service: Todos, caller: Caller) -> Todo:
 
 
 @operation("POST /v1/todos/{id}/cancel")
-async def cancel(id: Id, service: Todos, caller: Caller, reason: Note = "") -> Todo:
+async def cancel(id: Id, service: Todos, caller: Caller, reason: Reason = "") -> Todo:
     """Cancel an unfinished todo. For its creator and admins."""
     return await service.cancel(caller, id, reason)
 

@@ -6,6 +6,7 @@ from postroom.checking.review.answer import Answer, read_result
 from postroom.checking.review.opinions import of_opinions
 from postroom.checking.verify.evidence.model import Finding
 from postroom.core.markup import clip, plain
+from postroom.core.redaction import redact_message
 from postroom.programs.markdown import describe_result
 from postroom.queue.todos.model import Todo
 from postroom.unattended.runners.model import Run
@@ -14,15 +15,15 @@ MAX_REASON = 300
 
 
 def summary_of(todo: Todo) -> str:
-    """Return a done todo's result as text."""
-    return describe_result(from_json(todo.result or "null"))
+    """Return a done todo's result as text that may be published."""
+    return redact_message(describe_result(from_json(todo.result or "null")))
 
 
 def optional_field(todo: Todo, name: str) -> str | None:
     """Return a text in a done todo's result, such as `title` or `remaining`, if the agent has given it."""
     result = from_json(todo.result or "null")
     text = result.get(name) if isinstance(result, dict) else None
-    return clip(plain(text).strip()) if isinstance(text, str) else None
+    return clip(plain(redact_message(text)).strip()) if isinstance(text, str) else None
 
 
 def text_field(todo: Todo, name: str) -> str:
