@@ -10,7 +10,7 @@ from itertools import chain, combinations, permutations
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from storm.clients import LEASE_S, SUBJECT_QUEUES
+from storm.clients import CRASHES, LEASE_S, POISON, SUBJECT_QUEUES
 from storm.history import Call, Facts, find_calls
 
 NEVER = float("inf")
@@ -127,6 +127,16 @@ class Check:
             for id in accepted:
                 if ends.get(id) != "done":
                     yield Wrong(f"an accepted todo is {ends.get(id, 'lost')}", (id,))
+
+    def find_innocent_deaths(self) -> Iterator[Wrong]:
+        """A handler that kills its worker costs no other todo its last attempt. The storm's own kills may."""
+        ends = [event for event in self.events if event["what"] == POISON or event.get("program") == "crasher-0"]
+        dead = "select id from todos where queue = ? and title <> ? and reason is not null"
+        for (id,) in self.end.execute(dead, [CRASHES, POISON]):
+            claimed_at = max((lease.claimed_at for lease in self.by_todo[id]), default=NEVER)
+            end = next((event for event in ends if event["at"] > claimed_at), None)
+            if end and end["what"] == POISON and end["at"] < claimed_at + LEASE_S:
+                yield Wrong("a todo died of another one's crash", (id, end["todo"]))
 
     def find_two_owners(self) -> Iterator[Wrong]:
         """A todo is claimed by one agent at a time."""

@@ -6,6 +6,7 @@ import json
 import os
 import random
 import re
+import signal
 import sys
 import time
 from collections.abc import Awaitable, Callable
@@ -28,6 +29,9 @@ SUBJECT_QUEUES = ("issues", "comments")
 """Their todos have subjects, which span both queues, and may need approval or an answer."""
 RECIPIENTS = 3 * ("reader-0", "reader-1") + 2 * ("pane-0", "pane-1") + ("session-0", "session-1")
 """Each gets about as many messages as it can take."""
+CRASHES = "crashes"
+"""The queue in which some todos kill their worker."""
+POISON = "poison"
 SECRET = "whsec_c3Rvcm0gc3Rvcm0gc3Rvcm0gc3Rvcm0="
 LEASE_S = 4
 SCHEDULE = "/v1/schedules/storm"
@@ -182,6 +186,28 @@ async def work(agent: Agent) -> None:
     await Worker(agent.client(), QUEUES, handle, concurrency=4, lease_s=LEASE_S).run()
 
 
+async def poison(agent: Agent) -> None:
+    """Create many quick todos with few attempts, and among them one whose handler kills its worker."""
+    while True:
+        todos = [{"queue": CRASHES, "title": "harmless", "max_attempts": 2} for _ in range(40)]
+        todos[random.randrange(len(todos))]["title"] = POISON
+        await agent.ask("POST", "/v1/todos/batch", {"todos": todos})
+        await asyncio.sleep(5 * LEASE_S)
+
+
+async def crash(agent: Agent) -> None:
+    """Run the library's worker, which prefetches, until a handler kills it."""
+
+    async def handle(todo: Todo) -> str:
+        await asyncio.sleep(random.expovariate(500))
+        if todo["title"] == POISON:
+            Recorder.log.note(POISON, todo=todo["id"])
+            os.kill(os.getpid(), signal.SIGKILL)
+        return str(todo["lease_id"])
+
+    await Worker(agent.client(), CRASHES, handle, concurrency=4, lease_s=LEASE_S).run()
+
+
 async def send(agent: Agent) -> None:
     """Send messages to agents of all kinds, and now and then a todo to the runner."""
     for number in agent.numbers:
@@ -221,6 +247,8 @@ KINDS: dict[str, Callable[[Agent], Awaitable[None]]] = {
     "asker": partial(claim, queues=SUBJECT_QUEUES),
     "approver": unblock,
     "worker": work,
+    "poisoner": poison,
+    "crasher": crash,
     "sender": send,
     "reader": read,
 }
@@ -229,7 +257,8 @@ KINDS: dict[str, Callable[[Agent], Awaitable[None]]] = {
 async def main(kind: str, name: str, folder: str) -> None:
     """Do the same four times at once. A worker does so itself, and readers and approvers go in order."""
     agent = Agent(name, Path(folder))
-    await asyncio.gather(*[KINDS[kind](agent) for _ in range(1 if kind in ("worker", "reader", "approver") else 4)])
+    copies = 1 if kind in ("worker", "poisoner", "crasher", "reader", "approver") else 4
+    await asyncio.gather(*[KINDS[kind](agent) for _ in range(copies)])
 
 
 if __name__ == "__main__":

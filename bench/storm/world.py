@@ -38,6 +38,8 @@ CLIENTS = {
     "provider": 1,
     "claimer": 3,
     "worker": 1,
+    "poisoner": 1,
+    "crasher": 1,
     "sender": 2,
     "reader": 2,
     "author": 1,
@@ -45,7 +47,7 @@ CLIENTS = {
     "asker": 1,
     "approver": 1,
 }
-MAKERS = ("creator", "provider", "sender", "author", "planner")
+MAKERS = ("creator", "provider", "sender", "author", "planner", "poisoner")
 """They make work without end."""
 LATEST_S = 7200
 """The clock is never further away from the true time."""

@@ -8,6 +8,7 @@ from postroom.client.encoding import to_rows
 from postroom.client.model import Seconds, Todo
 from postroom.client.todos import TodoVerbs
 from postroom.client.transport import MAX_WAIT_S
+from postroom.core.redaction import redact_request
 from postroom.errors import Invalid
 
 
@@ -23,6 +24,7 @@ class ClaimVerbs(TodoVerbs):
         lease_s: int | timedelta | None = None,
         claim_key: str | None = None,
         trusted_only: bool = False,
+        prefetch: bool = False,
     ) -> list[Todo]:
         """Claim the next todos: highest priority first, then oldest. The list is empty if there are none.
 
@@ -34,6 +36,8 @@ class ClaimVerbs(TodoVerbs):
                 and any call by the agent renews the lease.
             claim_key: Repeating a key returns the todos of the first claim that you still hold.
             trusted_only: Skip untrusted todos that are not approved.
+            prefetch: The todos are claimed in advance. If a lease expires, its todo loses no attempt, unless a
+                heartbeat has said that it has `started`.
         """
         response = await self._call(
             "POST /v1/todos/claim",
@@ -43,6 +47,7 @@ class ClaimVerbs(TodoVerbs):
             lease_s=lease_s,
             claim_key=claim_key,
             trusted_only=trusted_only or None,
+            prefetch=prefetch or None,
         )
         return list(map(Todo, response["todos"]))
 
@@ -50,17 +55,25 @@ class ClaimVerbs(TodoVerbs):
         """Claim this todo. Raise `Conflict` if it is not claimable."""
         return await self._on_todo("POST /v1/todos/{id}/claim", id, lease_s=lease_s)
 
-    async def heartbeat(self, todos: Sequence[Mapping[str, Any]], lease_s: int | timedelta | None = None) -> list[Any]:
+    async def heartbeat(
+        self, todos: Sequence[Mapping[str, Any]], lease_s: int | timedelta | None = None, *, started: bool = False
+    ) -> list[Any]:
         """Renew leases. For each todo, return None or a dictionary with an error's `code` and `message`.
 
         Args:
             lease_s: The new lease duration; unchanged by default.
+            started: The work on these prefetched todos begins, so that their attempts count.
         """
 
         def lease(todo: Any) -> Any:
             if not isinstance(todo, Mapping):
                 return todo
-            return {"id": todo.get("id"), "lease_id": todo.get("lease_id"), "lease_s": lease_s}
+            return {
+                "id": todo.get("id"),
+                "lease_id": todo.get("lease_id"),
+                "lease_s": lease_s,
+                "started": started or None,
+            }
 
         response = await self._send("POST /v1/todos/heartbeats", {"leases": to_rows("todos", todos, lease)})
         return list(response["results"])
@@ -72,7 +85,7 @@ class ClaimVerbs(TodoVerbs):
 
         Args:
             lease_id: Needed if you pass an id rather than the claimed `Todo`. Likewise in `fail`, `release` and `ask`.
-            result: Any JSON value. A result over 1 MiB is replaced by a placeholder.
+            result: Up to 1 MiB of JSON. A larger one raises `Invalid`, and you still hold the todo.
         """
         todo = await self._end("POST /v1/todos/{id}/complete", id, lease_id, result=result)
         while todo["state"] != "done" and (work := todo.get("work")) and work["agent"] == todo["owner"]:
@@ -92,7 +105,7 @@ class ClaimVerbs(TodoVerbs):
         """Fail an attempt. The todo is retried, or becomes a dead letter after its last attempt.
 
         Args:
-            note: The error, which the next attempt sees.
+            note: The error, which the next attempt sees. Secrets in it are redacted.
             retry: False makes the todo a dead letter at once.
             delay_s: The time until the next attempt; exponential backoff by default.
         """
@@ -116,7 +129,8 @@ class ClaimVerbs(TodoVerbs):
             outcomes: Each has `id` and `lease_id`, and may have `outcome` (`done`, `failed`, `released` or `asked`)
                 and the arguments of `fail`.
         """
-        response = await self._send("POST /v1/todos/outcomes", {"outcomes": to_rows("outcomes", outcomes)})
+        rows = [redact_request(row) if "note" in row else row for row in to_rows("outcomes", outcomes)]
+        response = await self._send("POST /v1/todos/outcomes", {"outcomes": rows})
         return list(response["results"])
 
     async def _end(self, route: str, id: str | Todo, lease_id: str | None, /, **arguments: Any) -> Todo:
@@ -127,4 +141,4 @@ class ClaimVerbs(TodoVerbs):
             )
         if lease_id is None and isinstance(id, dict):
             lease_id = id.get("lease_id") or ""
-        return await self._on_todo(route, id, lease_id=lease_id, **arguments)
+        return await self._on_todo(route, id, lease_id=lease_id, **redact_request(arguments))

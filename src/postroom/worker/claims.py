@@ -81,11 +81,18 @@ class Claims:
     async def _claim(self, limit: int, wait_s: float = 0) -> int:
         leases, key = self.leases, secrets.token_urlsafe(9)
         self.unanswered.add(key)
+        is_prefetch = limit > self.slots.free
         todos = await leases.retrying(
-            leases.client.claim_next, self.queues, limit=limit, wait_s=wait_s, lease_s=leases.lease_s, claim_key=key
+            leases.client.claim_next,
+            self.queues,
+            limit=limit,
+            wait_s=wait_s,
+            lease_s=leases.lease_s,
+            claim_key=key,
+            prefetch=is_prefetch,
         )
         self.unanswered.remove(key)
-        self.slots.add(todos)
+        self.slots.add(todos, is_prefetch=is_prefetch)
         return len(todos)
 
     async def _wait_for_room(self) -> None:
@@ -98,6 +105,6 @@ class Claims:
 
     def _has_room(self) -> bool:
         slots = self.slots
-        if slots.lease_checks or len(slots.reports.unsent) > MAX_UNREPORTED:
+        if slots.alone or slots.lease_checks or len(slots.reports.unsent) > MAX_UNREPORTED:
             return False
         return slots.free > 0 or (self.max_prefetch > 0 and slots.is_fast and len(slots.ready) <= slots.low_water)

@@ -19,11 +19,16 @@ async def heartbeats(leases: Leases, on_lost: Callable[[Lease, dict[str, Any]], 
     stop: Future[None] = Future()
     stopped: Future[None] = Future()
 
-    async def renew() -> None:
+    async def renew_all() -> None:
         held = list(leases.held)
+        running = {lease for lease in held if lease.has_started and not lease.has_ended and not lease.is_counted}
+        await renew(list(running), started=True)
+        await renew([lease for lease in held if lease not in running], started=False)
+
+    async def renew(held: list[Lease], *, started: bool) -> None:
         for first in range(0, len(held), BATCH):
             batch = held[first : first + BATCH]
-            refusals = await client.heartbeat([lease.outcome for lease in batch], leases.lease_s)
+            refusals = await client.heartbeat([lease.outcome for lease in batch], leases.lease_s, started=started)
             for lease, refusal in zip(batch, refusals, strict=True):
                 if refusal and not stop.done():
                     loop.call_soon_threadsafe(on_lost, lease, refusal)
@@ -34,7 +39,7 @@ async def heartbeats(leases: Leases, on_lost: Callable[[Lease, dict[str, Any]], 
         async with aclosing(client):
             while not (await asyncio.wait([stopping], timeout=pause_s))[0]:
                 try:
-                    await renew()
+                    await renew_all()
                     pause_s = interval_s
                 except Exception as error:
                     logger.warning("a heartbeat failed: %s; trying again", error)

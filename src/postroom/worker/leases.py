@@ -29,10 +29,22 @@ class Lease:
     claimed_at: float
     outcome: Outcome
     """What to report. It starts with only the ids, which means done without a result."""
+    is_counted: bool
+    """Whether the todo loses an attempt if the worker dies. A prefetched one does not, until its start is reported."""
     outcome_bytes: int = 0
+    has_started: bool = False
     has_ended: bool = False
     in_thread: bool = False
     is_interrupted: bool = False
+
+    @property
+    def is_suspect(self) -> bool:
+        """Whether an earlier lease has expired, so that the todo's handler may have killed a worker."""
+        return any(attempt["outcome"] == "expired" for attempt in self.todo["attempts"])
+
+    @property
+    def is_last_attempt(self) -> bool:
+        return bool(self.todo["attempt"] >= self.todo["max_attempts"])
 
 
 @dataclass(kw_only=True)
@@ -46,10 +58,10 @@ class Leases:
     held: set[Lease] = field(default_factory=set)
     progress: asyncio.Event = field(default_factory=asyncio.Event)
 
-    def add(self, todos: list[Todo]) -> list[Lease]:
+    def add(self, todos: list[Todo], *, is_counted: bool) -> list[Lease]:
         """Start to track claimed todos."""
         now = time.monotonic()
-        leases = [Lease(todo, now, {"id": todo["id"], "lease_id": todo["lease_id"]}) for todo in todos]
+        leases = [Lease(todo, now, {"id": todo["id"], "lease_id": todo["lease_id"]}, is_counted) for todo in todos]
         self.held.update(leases)
         self.stats.claimed += len(leases)
         return leases

@@ -58,6 +58,16 @@ class Slots:
         self.low_water = 0
         """The next claim is due when at most this many todos are ready."""
         self.lease_checks = 0
+        self._alone: Lease | None = None
+
+    @property
+    def alone(self) -> Lease | None:
+        """The todo beside which no other may start.
+
+        A crash ends all handlers, and nobody knows whose fault it was. A suspect therefore has the worker to itself
+        for its last attempt, so that only the guilty one becomes a dead letter.
+        """
+        return self._alone if self._alone in self.leases.held else None
 
     @property
     def free(self) -> int:
@@ -76,19 +86,28 @@ class Slots:
             self.tasks.add(task)
             task.add_done_callback(self.tasks.discard)
 
-    def add(self, todos: list[Todo]) -> None:
+    def add(self, todos: list[Todo], *, is_prefetch: bool = False) -> None:
         """Queue claimed todos for the next free slots."""
-        self.ready += self.leases.add(todos)
-        if self.is_stopping:
-            self.release_ready()
+        leases = self.leases.add(todos, is_counted=not is_prefetch)
+        self.ready += leases
+        if self.is_stopping or self.alone:
+            self._release(leases)
+        elif suspect := next((lease for lease in leases if lease.is_last_attempt and lease.is_suspect), None):
+            logger.info("todo %s runs alone, since a worker has died with it", suspect.outcome["id"])
+            self._alone = suspect
+            self._release([lease for lease in self.ready if lease is not suspect])
         for _ in range(min(len(self.idle), len(self.ready))):
             self.idle.pop().set_result(None)
 
     def release_ready(self) -> None:
         """Stop prefetching, and give back the todos that have not started."""
+        self._release(list(self.ready))
+
+    def _release(self, leases: list[Lease]) -> None:
         self.fast_streak = 0
-        while self.ready:
-            self.reports.add(self.ready.popleft(), {"outcome": "released"})
+        for lease in leases:
+            self.ready.remove(lease)
+            self.reports.add(lease, {"outcome": "released"})
         self.leases.progress.set()
 
     def stop(self) -> None:
@@ -136,7 +155,10 @@ class Slots:
                     await wakeup
                 lease = ready.popleft()
                 self.running[lease] = task
-                if time.monotonic() - lease.claimed_at > STALE_S:
+                if lease.todo["attempts"] and lease.is_suspect:
+                    await self._await_earlier(lease)
+                    await self._check_lease(lease)
+                elif time.monotonic() - lease.claimed_at > STALE_S or (not lease.is_counted and lease.is_last_attempt):
                     await self._check_lease(lease)
                 if not lease.has_ended:
                     await self._handle(lease, thread)
@@ -147,15 +169,22 @@ class Slots:
                     self.leases.progress.set()
         self.start(1)  # the handler cancelled its own task
 
+    async def _await_earlier(self, lease: Lease) -> None:
+        """Wait until the outcomes that a crash would lose are stored. A todo that runs alone waits for all others."""
+        held = self.leases.held
+        earlier = {other for other in held if other is not lease and (other.has_ended or lease is self.alone)}
+        while not earlier.isdisjoint(held) and not self.is_stopping:
+            await self.leases.wait()
+
     async def _check_lease(self, lease: Lease) -> None:
-        """End a lease whose todo must not start any more.
+        """Report that a todo starts, and end its lease if it must not start any more.
 
         No claim starts meanwhile: the handler may block the event loop next, and an unread claim gets no heartbeats.
         """
         leases = self.leases
         self.lease_checks += 1
         try:
-            [refusal] = await leases.retrying(leases.client.heartbeat, [lease.todo], leases.lease_s)
+            [refusal] = await leases.retrying(leases.client.heartbeat, [lease.todo], leases.lease_s, started=True)
         except PostroomError as error:
             refusal = error.as_json()["error"]
         finally:
@@ -169,6 +198,7 @@ class Slots:
     async def _handle(self, lease: Lease, thread: HandlerThread) -> None:
         """Run the handler, and queue its outcome for the next report."""
         started = time.monotonic()
+        lease.has_started = True
         timer = self.loop.call_later(self.time_limit_s, self._time_out, lease) if self.time_limit_s else None
         try:
             if self.handler_is_async:

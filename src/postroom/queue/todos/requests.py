@@ -20,6 +20,7 @@ from postroom.core.fields import (
     Line,
     Note,
     QueueName,
+    Reason,
 )
 from postroom.core.ids import new_id
 from postroom.core.text import clean
@@ -164,6 +165,9 @@ class Claim(Input):
     lease_s: LeaseSeconds | None = None
     claim_key: Annotated[Key, Field(description="Makes the claim idempotent.")] | None = None
     trusted_only: Annotated[bool, Field(description="Skip untrusted todos that are not approved.")] = False
+    prefetch: Annotated[
+        bool, Field(description="An expired lease costs no attempt, until a heartbeat has `started`.")
+    ] = False
 
 
 class Lease(Input):
@@ -172,6 +176,7 @@ class Lease(Input):
     id: Id
     lease_id: LeaseId
     lease_s: LeaseSeconds | None = None
+    started: Annotated[bool, Field(description="The work on a prefetched todo begins.")] = False
 
 
 class Ending(Input):
@@ -179,7 +184,7 @@ class Ending(Input):
 
     lease_id: LeaseId
     result: CleanJson = None
-    note: Annotated[Note, Field(description="The error, or a note for the next attempt.")] = ""
+    note: Annotated[Reason, Field(description="The error, or a note for the next attempt.")] = ""
     retry: Annotated[bool, Field(description="False for a permanent failure.")] = True
     delay_s: Annotated[Delay, Field(description="Delay before the next attempt.")] | None = None
     screenshots: Screenshots = None

@@ -155,6 +155,7 @@ class TodoStore:
                 "lease_id": new_id("ls"),
                 "lease_s": wanted.lease_s,
                 "claim_key": wanted.claim_key,
+                "prefetch": wanted.prefetch,
             }
             for place, (owner, wanted) in enumerate(claims, 1)
         ]
