@@ -157,9 +157,7 @@ def test_what_is_particular_to_a_provider() -> None:
     assert receive(gitea, proof | {"x-github-event": "push"}, form).facts.title == "a b+c é"
     with pytest.raises(Refused, match="use a source with provider"):
         receive(github, proof | sign(github, issue), issue)
-    github_form = github.contract.sign(KEY, Signed(form))
-    days = [receive(github, github_form, form, NOW + days * 86_400) for days in (0, 0, 1)]
-    assert [genuine.key == days[0].key for genuine in days] == [True, True, False]  # no id: a repeat within a day
+    assert not receive(github, github.contract.sign(KEY, Signed(form)), form).is_identified
     gitlab = {"x-gitlab-token": KEY.removeprefix("whsec_"), "x-gitlab-event-uuid": "the same for related events"}
     theirs = source("gitlab", secrets=[gitlab["x-gitlab-token"]])
     assert receive(theirs, gitlab, issue).key != receive(theirs, gitlab, BODY).key

@@ -127,6 +127,31 @@ async def test_what_is_sent_again_is_the_same_event_for_all_daemons(
         await second.close()
 
 
+async def test_a_script_that_repeats_its_body_gets_a_todo_each_time(post, anna):
+    async def call():
+        return (await anna.http.post("/hooks/cron?token=t0ken", data={"title": "Nightly"})).json()
+
+    first, copy = await asyncio.gather(call(), call())
+    assert first["todos"] == copy["todos"]
+    await anna.complete(await anna.claim(first["todos"][0]))
+    second, copy = await asyncio.gather(call(), call())
+    assert second["todos"] == copy["todos"] != first["todos"]
+    await post.let_pass(3600)
+    assert not (await call())["duplicate"]
+    assert len(await anna.claim_next(limit=9)) == 2
+
+
+async def test_a_signed_retry_without_an_id_makes_no_second_todo(post, anna):
+    request = signed(asked("a"))
+    del request.headers["x-github-delivery"]
+    [id] = (await send(anna, request))["todos"]
+    await anna.complete(await anna.claim(id))
+    await post.let_pass(600)
+    assert (await send(anna, request))["duplicate"]
+    await post.let_pass(3600)
+    assert not (await send(anna, request))["duplicate"]
+
+
 async def test_an_event_is_kept_as_long_as_its_todo(post: Post, anna: Client) -> None:
     received = await send(anna, signed(asked("a")))
     await post.let_pass(100 * 86_400)

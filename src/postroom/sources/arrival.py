@@ -47,6 +47,11 @@ class Arrival:
         facts = replace(facts, issue=IssueState(), provenance=replace(facts.provenance, added_labels=()))
         return replace(self, genuine=self.genuine._replace(facts=facts, decision=Decision([], [reason])))
 
+    def with_key(self, key: str) -> Self:
+        """Return the event under another key, from which those of its todos may follow."""
+        decision = self.source.decide(self.genuine.facts, key, is_sample=self.request.is_sample)
+        return replace(self, genuine=self.genuine._replace(key=key, decision=decision))
+
     def with_facts(self, facts: Facts) -> Self:
         """Return the event, decided again with better facts."""
         decision = self.source.decide(facts, self.genuine.key)

@@ -51,6 +51,8 @@ from postroom.sources.signatures import Refused, Signed, WebhookRequest
 from postroom.sources.store import WebhookStore
 
 DAY_S = 86_400
+RETRY_WINDOW_MS = 30 * 60_000
+"""For so long, a request without an id may be a retry of an earlier one with the same body."""
 KEEP_REFUSALS = 200
 MAX_REFUSALS_PER_S = 10
 """Nobody can fill the disk with forged requests."""
@@ -103,7 +105,10 @@ class Webhooks:
             await self.refuse(source, request, str(refusal))
             raise Unauthenticated("the request could not be verified") from None
         new_event, shown = new_id("ev"), request._replace(headers=redact(request, source.secrets))
-        arrival = await self._complete(Arrival(id=new_event, source=source, request=shown, genuine=genuine))
+        arrival = Arrival(id=new_event, source=source, request=shown, genuine=genuine)
+        if not genuine.is_identified:
+            arrival = await self._tell_from_earlier(arrival)
+        arrival = await self._complete(arrival)
         await self.todos.add_queues(arrival.queues)
         id, todos = await self.record(arrival)
         if genuine.facts.stops:  # also for a redelivery, in case the first delivery was interrupted here
@@ -270,6 +275,21 @@ class Webhooks:
     async def _read_stored(self, event: Event) -> tuple[Facts, Decision]:
         async with self.stored_body:
             return await _read(self.source(event.source), await self.store.request(event.id), event.key)
+
+    async def _tell_from_earlier(self, arrival: Arrival) -> Arrival:
+        """Give a request without an id the key of the event that it retries, or else a new one.
+
+        A product that signs its requests repeats a body only in a retry. A script with a token also does so for new
+        work. The new key follows from the earlier event, so that two copies that arrive at once get the same.
+        """
+        source = arrival.source
+        digest = arrival.genuine.key
+        earlier = await self.store.find_same_body(source.name, digest)
+        if earlier is None:
+            return arrival
+        is_signed = not (source.signature and source.signature.algorithm == "none")
+        is_retry = earlier.age_ms < RETRY_WINDOW_MS and (is_signed or not earlier.is_finished)
+        return await asyncio.to_thread(arrival.with_key, earlier.key if is_retry else f"{digest} {earlier.id}")
 
     async def _complete(self, arrival: Arrival) -> Arrival:
         """Leave a webhook to the poll that will report the same thing, or else look up what its payload lacks."""

@@ -2,7 +2,6 @@
 
 import hashlib
 import re
-import time
 from dataclasses import replace
 from functools import cached_property
 from typing import Annotated, Any, NamedTuple, Self
@@ -46,6 +45,8 @@ class Genuine(NamedTuple):
     """The key is not signed: anybody who has seen the request can send it under another one."""
     answer: str | None
     """The text that the provider wants back."""
+    is_identified: bool = True
+    """Whether it has an id or a time. If not, the key is its body's digest, which a later event may have too."""
 
 
 def read_secrets(values: list[str], info: ValidationInfo) -> list[str]:
@@ -221,11 +222,12 @@ class Source(ApiSettings, BaseModel):
         body, facts = self.read(request)
         if provider.time_path:
             check_time(text(body, provider.time_path), now, self.tolerance_s)
-        stamp = signed.time or time.strftime("%Y-%m-%d", time.gmtime(now))  # the same body tomorrow is another event
-        key = facts.id or first_line(id) or f"{hashlib.sha256(request.body).hexdigest()} {stamp}"
+        delivery = facts.id or first_line(id)
+        key = delivery or f"{hashlib.sha256(request.body).hexdigest()} {signed.time}".strip()
         may_be_copied = not (facts.id or signed.time)
+        is_identified = bool(delivery or signed.time)
         decision = self.decide(facts, key, is_sample=request.is_sample)
-        return Genuine(key, facts, decision, fingerprint(secret), may_be_copied, provider.answer(body))
+        return Genuine(key, facts, decision, fingerprint(secret), may_be_copied, provider.answer(body), is_identified)
 
     def verify(self, request: WebhookRequest, signed: Signed) -> str:
         """Return the secret that has signed a request; raise Refused if none has."""

@@ -5,7 +5,7 @@ import json
 import time
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from pydantic_core import from_json, to_json
 
@@ -16,6 +16,14 @@ from postroom.queue.todos.requests import NewTodo
 from postroom.sources.arrival import Arrival
 from postroom.sources.model import Event, EventTodo, IssueState, OpenTodo, Refusal
 from postroom.sources.signatures import WebhookRequest
+
+
+class EarlierEvent(NamedTuple):
+    id: str
+    key: str
+    age_ms: int
+    is_finished: bool
+    """Whether none of its todos waits or runs."""
 
 
 class WebhookStore:
@@ -31,6 +39,11 @@ class WebhookStore:
             stored = await self.db.run("webhooks.record", rows=rows, bodies=b"".join(bodies))
             ids |= {(source, key): id for source, key, id in stored}
         return [ids[each.source.name, each.genuine.key] for each in arrivals]
+
+    async def find_same_body(self, source: str, digest: str) -> EarlierEvent | None:
+        """Return a source's latest event with this body."""
+        rows = await self.db.run("webhooks.same_body", source=source, digest=digest)
+        return EarlierEvent(*rows[0]) if rows else None
 
     async def with_history(self, arrivals: Sequence[Arrival]) -> set[str]:
         """Return those subjects of stored events that have another event or a todo."""

@@ -17,6 +17,18 @@ where true
 on conflict (source, key) do update set deliveries = events.deliveries + 1
 returning source, key, id;
 
+-- name: same_body
+-- See `record` for `between`.
+select id, key, {now} - received_at, not exists (
+  select 1 from event_todos
+  join todos on todos.id = todo_id
+  where event_todos.event_id = events.id and state <> 'done' and reason is null
+)
+from events
+where source = :source and digest between :digest and :digest
+order by digest desc, id desc
+limit 1;
+
 -- name: decide_again
 update events set kind = :kind, title = :title, decision = :decision
 where id = :id;
