@@ -55,12 +55,15 @@ COLUMNS = [
 @click.option("--max-attempts", type=click.IntRange(1, 100), help="Attempt limit. The queue's by default.")
 @click.option("--subject", help="The todos' subject, which makes a runner continue the same branch.")
 def create(name: str, **definition: Any) -> None:
-    """Create a schedule, or replace the one with this name."""
+    """Create a schedule, or replace the one with this name and queue."""
     if definition["timezone"] and not definition["cron"]:
         output.warn("--timezone has no effect on an interval")
     if definition["cron"] and not definition["timezone"]:
         definition["timezone"] = local_timezone()
-    _show(call("PUT", f"/v1/schedules/{name}", definition))
+    created = call("PUT", f"/v1/schedules/{name}", definition)
+    if created["replaced"]:
+        click.echo(f"Replaced the earlier schedule {name}.", err=True)
+    _show(created)
 
 
 @schedule.command("list")

@@ -35,6 +35,8 @@ class Schedule(Record):
     """The planned time of the latest run that created no todo."""
     skip_reason: Literal["overlap", "missed", "revoked", "invalid"] | None
     created_by: str
+    replaced: bool
+    """Whether `set_schedule` has replaced an earlier schedule of this name."""
 
 
 class SchedulePage(Record):

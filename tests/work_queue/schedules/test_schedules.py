@@ -220,3 +220,11 @@ async def test_an_interval_in_the_guise_of_cron_is_refused(anna):
     for cron, advice in (("*/90 * * * *", "90m"), ("0 */36 * * *", "36h"), ("@every 5m", "5m")):
         with pytest.raises(Invalid, match=f"--every {advice}"):
             await anna.set_schedule("s", "q", "t", cron=cron)
+
+
+async def test_a_schedule_is_replaced_only_in_its_queue_and_the_caller_is_told(anna):
+    assert not (await anna.set_schedule("updates", "shop", "Update", every_s=60, payload={"a": 1})).replaced
+    with pytest.raises(Conflict, match="of the queue shop"):
+        await anna.set_schedule("updates", "blog", "Update", every_s=60)
+    assert (await anna.get_schedule("updates")).payload == {"a": 1}
+    assert (await anna.set_schedule("updates", "shop", "Update", every_s=90)).replaced

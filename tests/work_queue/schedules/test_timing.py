@@ -50,8 +50,9 @@ def test_missed_runs(timing):
     assert (len(caught_up), caught_up[-1]) == (100, "01 00:00")
 
 
-def test_one_does_not_catch_up_after_a_day():
-    assert [fire("2026-01-04T00:00", [hours * HOUR], cron="0 0 * * mon") for hours in (47, 49)] == [["05 00:00"], []]
+@pytest.mark.parametrize(("hours", "runs"), [(24 + 36, ["05 00:00"]), (31 * 24, ["02 00:00"])])
+def test_one_makes_one_late_run_however_long_the_outage_was(hours, runs):
+    assert fire("2026-01-04T00:00", [hours * HOUR], cron="0 0 * * mon") == runs
 
 
 @pytest.mark.parametrize(

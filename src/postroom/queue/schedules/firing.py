@@ -18,7 +18,8 @@ BATCH = 100
 BATCH_BYTES = 2 * 1024 * 1024
 """A transaction ends at so many todos, or so many bytes of them. Parsed JSON takes many times its size."""
 TICK_BUDGET_S = 2.0
-MAX_LATENESS_MS = {"skip": 60_000, "one": 86_400_000}
+MAX_LATENESS_MS = 60_000
+"""A later run counts as missed."""
 
 Run = tuple[Stored, int]
 """A schedule and a planned time."""
@@ -78,7 +79,9 @@ def advance(schedule: Stored, now: int) -> list[int]:
     if schedule.is_busy and not definition.overlap:
         schedule.skipped_at, schedule.skip_reason = due[0], "overlap"
         return []
-    wanted = MAX_CATCH_UP if definition.missed == "all" else int(now - due[0] <= MAX_LATENESS_MS[definition.missed])
+    wanted = MAX_CATCH_UP if definition.missed == "all" else 1
+    if definition.missed == "skip" and now - due[0] > MAX_LATENESS_MS:
+        wanted = 0
     if due[wanted:]:
         schedule.skipped_at, schedule.skip_reason = due[wanted], "missed"
     return due[:wanted][::-1]

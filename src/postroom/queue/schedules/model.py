@@ -105,6 +105,8 @@ class Schedule:
     """The planned time of the latest run that created no todo."""
     skip_reason: SkipReason | None
     created_by: str
+    replaced: bool = False
+    """Whether the request has replaced an earlier schedule of this name."""
 
 
 @dataclass

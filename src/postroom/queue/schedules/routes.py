@@ -17,7 +17,7 @@ async def list_schedules(wanted: ScheduleFilter, service: Schedules, caller: Cal
 
 @operation("PUT /v1/schedules/{name}")
 async def set_schedule(name: ScheduleName, definition: Definition, service: Schedules, caller: Caller) -> Schedule:
-    """Create or replace a schedule. The next run moves only if the timing changes."""
+    """Create a schedule, or replace one of the same queue. The next run moves only if the timing changes."""
     return await service.set(caller, name, definition)
 
 

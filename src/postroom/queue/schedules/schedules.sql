@@ -75,7 +75,8 @@ order by name;
 -- name: add
 insert into schedules (name, definition, token, created_by, next_at)
 values (:name, :definition, :token, :created_by, :next_at)
-on conflict (name) do nothing;
+on conflict (name) do nothing
+returning name;
 
 -- name: redefine
 update schedules set definition = :definition, token = :token, created_by = :created_by

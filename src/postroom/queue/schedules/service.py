@@ -1,6 +1,7 @@
 """Set, list, pause, run and remove schedules."""
 
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from itertools import chain, islice
 
 from postroom.core.auth.model import Caller
@@ -25,20 +26,26 @@ class Schedules:
         self.store = ScheduleStore(todos.db)
 
     async def set(self, caller: Caller, name: str, definition: Definition) -> Schedule:
-        """Create or replace a schedule. Unless its timing changes, the next run stays; a pause stays too."""
+        """Create or replace a schedule. Unless its timing changes, the next run stays; a pause stays too.
+
+        Raise Conflict if the name is that of another queue's schedule, which the caller hardly means to delete.
+        """
         timing = definition.timing
         check_steps(definition.cron or "")
         await self.todos.check_new(caller, [definition.make_todo(key=name, follows=None)])
         await self.todos.add_queues([definition.queue])
         values = {"name": name, "definition": definition, "token": caller.token, "created_by": caller.name}
 
-        async def save(tx: TodoTransaction) -> Stored:
+        async def save(tx: TodoTransaction) -> Schedule:
             store = ScheduleStore(tx)
             next_at = next(timing.after(await store.now()))
-            await tx.run("schedules.add", **values, next_at=next_at)
+            is_new = await tx.run("schedules.add", **values, next_at=next_at)
             if not (found := await store.lock("lock", name=name)) or not _owns(caller, found[0]):
                 raise Conflict(f"the name {name} is taken by another token's schedule", field="name")
             [stored] = found
+            if stored.definition.queue != definition.queue:
+                problem = f"{name} is the name of a schedule of the queue {stored.definition.queue}"
+                raise Conflict(problem, field="name", hint=f"choose another, or first: postroom schedule remove {name}")
             if stored.next_at and stored.definition.timing != timing:
                 stored.next_at = next_at
             stored.definition, stored.created_by = definition, caller.name
@@ -46,11 +53,11 @@ class Schedules:
             if definition.overlap:
                 await tx.run("schedules.end_series", name=name)
             await store.save_progress([stored])
-            return stored
+            return replace(_show(stored), replaced=not is_new)
 
-        stored = await self.todos.transaction(save)
+        schedule = await self.todos.transaction(save)
         self._publish()
-        return _show(stored)
+        return schedule
 
     async def get(self, caller: Caller, name: str) -> Schedule:
         """Return a schedule with its payload."""
