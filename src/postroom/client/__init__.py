@@ -1,6 +1,8 @@
 """The asynchronous client. Its verbs are in the modules of this package, which need nothing of the server."""
 
 import os
+import sys
+from contextlib import suppress
 from pathlib import Path
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Self
@@ -19,7 +21,7 @@ from postroom.client.transport import MAX_WAIT_S, Transport
 from postroom.core import caller
 from postroom.core.address import Daemon, find_daemon
 from postroom.core.files import expand_path
-from postroom.errors import Invalid
+from postroom.errors import Invalid, PostroomError
 
 if TYPE_CHECKING:
     import httpx2
@@ -69,11 +71,13 @@ class Client(ClaimVerbs, QueueVerbs, PlanVerbs, ScheduleVerbs, MessageVerbs, Res
         if not daemon.is_safe:
             raise Invalid(f"anybody could read the token on its way to {daemon.url}", hint="use https")
         self._backend = Remote(Transport(daemon, identity | daemon.headers, timeout))
+        self._unconfirmed = {}
 
     @classmethod
     def _over(cls, backend: Backend, agent: str | None = None) -> Self:
         client = cls.__new__(cls)
         client._backend, client._agent = backend, agent
+        client._unconfirmed = {}
         return client
 
     async def __aenter__(self) -> Self:
@@ -87,7 +91,14 @@ class Client(ClaimVerbs, QueueVerbs, PlanVerbs, ScheduleVerbs, MessageVerbs, Res
 
     async def aclose(self) -> None:
         """Close the connections. Later calls raise `Unavailable`."""
-        if not self._is_view:
+        if self._is_view:
+            return
+        try:
+            if sys.exception() is None:  # else the program may not have handled its last messages
+                for agent in list(self._unconfirmed):
+                    with suppress(PostroomError):  # they are offered again
+                        await self._confirm(agent)
+        finally:
             await self._backend.close()
 
     def as_agent(self, name: str) -> Self:
@@ -98,7 +109,9 @@ class Client(ClaimVerbs, QueueVerbs, PlanVerbs, ScheduleVerbs, MessageVerbs, Res
 
     def clone(self) -> Self:
         """Return a client with the same target and identity but its own connections, as for another thread."""
-        return self._derive(self._backend.clone())
+        client = self._derive(self._backend.clone())
+        client._unconfirmed = {}
+        return client
 
     def _derive(self, backend: Backend) -> Self:
         client = self._over(backend)

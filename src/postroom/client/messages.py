@@ -9,6 +9,9 @@ from postroom.client.model import Inbox, MessagePage, MessagePriority, Receipt, 
 class MessageVerbs(Verbs):
     """Send and read messages."""
 
+    _unconfirmed: dict[str | None, list[str]]
+    """By agent, the ids that `inbox` has returned last. They are still queued, in case the program crashes."""
+
     async def send(
         self,
         body: str,
@@ -50,7 +53,10 @@ class MessageVerbs(Verbs):
     async def inbox(
         self, *, limit: int = 50, wait_s: Seconds = 0, since: str | None = None, peek: bool = False
     ) -> Inbox:
-        """Fetch this agent's new messages, and mark them delivered.
+        """Return this agent's new messages.
+
+        They count as delivered once you call `inbox` again, `ack` them, or close the client without an exception.
+        After a crash, they are therefore offered again.
 
         Args:
             limit: How many messages at most, up to 200.
@@ -58,7 +64,17 @@ class MessageVerbs(Verbs):
             since: Instead, replay the messages delivered after this id, or all for an empty string.
             peek: Leave the messages queued.
         """
-        return Inbox(await self._call("GET /v1/inbox", limit=limit, wait_s=wait_s, since=since, peek=peek))
+        await self._confirm(self._agent)
+        is_new = since is None
+        inbox = Inbox(await self._call("GET /v1/inbox", limit=limit, wait_s=wait_s, since=since, peek=peek or is_new))
+        if is_new and not peek:
+            self._unconfirmed[self._agent] = [message["id"] for message in inbox["messages"]]
+        return inbox
+
+    async def _confirm(self, agent: str | None) -> None:
+        if ids := self._unconfirmed.get(agent):
+            await self._backend.call("POST /v1/inbox/delivered", {"ids": ids}, agent, None)
+            self._unconfirmed.pop(agent, None)
 
     async def ack(self, id: str) -> Receipt:
         """Acknowledge a message as read."""

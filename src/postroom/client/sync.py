@@ -1,6 +1,7 @@
 """The synchronous client. Each method takes its signature and docstring from `Client`."""
 
 import copy
+import sys
 import weakref
 from collections.abc import Callable, Coroutine
 from functools import wraps
@@ -57,7 +58,10 @@ class SyncClient:
     def close(self) -> None:
         """Close the connections. Later calls raise `Unavailable`."""
         if self._parent is None:
-            self._portals.get().close(wait=True)
+            portal = self._portals.get()
+            if sys.exception():  # the client is closed in another thread, which would not see it
+                portal.client._unconfirmed.clear()
+            portal.close(wait=True)
 
     def as_agent(self, name: str) -> Self:
         """Return a view that works under another agent name. It shares this client's connections and lifetime."""

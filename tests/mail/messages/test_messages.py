@@ -288,6 +288,7 @@ async def test_only_who_may_read_a_message_answers_it_and_answers_are_private(
         with pytest.raises(NotFound):
             await send(carl, "anna", "Yes", reply_to="msg_012")
         assert (await send(carl, "anna", reply_to="msg_01"))["message"]["reply_to"] == "msg_01"
+        await carl.as_agent("carls-helper").inbox()
         await send(anna, "carls-helper", id="m1")
         await send(carl, "anna", sender="carls-helper", reply_to="m1")
         await send(anna, "carl", "May I deploy?", id="m2")

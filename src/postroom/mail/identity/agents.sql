@@ -1,4 +1,4 @@
--- An agent that has only been written to has no token: its name is free, and the first one to take it gets the mail.
+-- An agent that has only been written to has no token: its name is free. `Agents.resolve` says who may take it.
 
 -- name: get
 select * from agents
@@ -39,6 +39,16 @@ union all
 select name from tokens where name = :name
 union all
 select cast(:name as text) where :name in ('admin', 'postroom');
+
+-- name: mail_from_others
+-- The two parts are the mail that waits and the mail that has arrived. Each has an index.
+select 1 from messages
+where id in (
+  select message_id from deliveries where agent = :name and due_at is not null
+  union all
+  select message_id from deliveries where agent = :name and inbox_seq is not null
+) and body <> '' and not exists (select 1 from agents where name = created_by and token = :token)
+limit 1;
 
 -- fragment: has_same_owner
 -- The admin shares its names with the token that `postroom run` makes for its agents.

@@ -111,9 +111,18 @@ class Agents:
             owners = [None, caller.token]
             if caller.token.startswith(RUN_TOKEN_PREFIX) and name != ADMIN:  # the user may start one agent in both ways
                 owners.append(ADMIN)
-            if await self.store.owner(name) not in owners:
+            owner = await self.store.owner(name)
+            if owner not in owners:
                 raise Forbidden(f"{name} belongs to another token", field="agent")
+            if owner is None and not await self._may_read_mail(caller, name):
+                hint = f"choose another name, or use a token of that name: postroom token create {name}"
+                raise Forbidden(f"{name} has mail that is not meant for this token", field="agent", hint=hint)
         return name
+
+    async def _may_read_mail(self, caller: Caller, name: str) -> bool:
+        """Whether a token may take a free name, and with it the mail that others have sent there."""
+        is_users_own = caller.role == "admin" or caller.token.startswith(RUN_TOKEN_PREFIX)
+        return is_users_own or not await self.store.has_mail_from_others(name, caller.token)
 
     async def names_of(self, ids: Sequence[str]) -> set[str]:
         """Return the known agents with these ids, without registering one."""
@@ -350,10 +359,12 @@ class Agents:
     async def _use_free(self, caller: Caller, wish: str, origin: Origin) -> str:
         """Let the first of the names `shop`, `shop-2` … that nobody uses belong to the caller's token."""
         name, number = wish, 1
-        while not await self.store.use_free(name, caller.token, origin, ALIVE_MS):
+        while True:
+            may_take = await self.store.owner(name) or await self._may_read_mail(caller, name)
+            if may_take and await self.store.use_free(name, caller.token, origin, ALIVE_MS):
+                return name
             number += 1
             name = f"{wish}-{number}"
-        return name
 
     async def _use(self, caller: Caller, name: str, origin: Origin = NOWHERE) -> str:
         """Let a name belong to the caller's token; raise Forbidden if it belongs to another one."""

@@ -56,6 +56,10 @@ class AgentStore:
         """Return the agents that are known by these ids."""
         return {id: Agent(*row) for id, *row in await self.db.run("agents.by_ids", ids=ids)}
 
+    async def has_mail_from_others(self, name: str, token: str) -> bool:
+        """Return whether a name has mail that no agent of this token has sent."""
+        return bool(await self.db.run("agents.mail_from_others", name=name, token=token))
+
     async def owner(self, name: str) -> str | None:
         """Return the token to which a name belongs."""
         rows = await self.db.run("agents.owner", name=name)

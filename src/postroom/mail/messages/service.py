@@ -10,7 +10,7 @@ from dataclasses import replace
 from postroom.core.auth.model import Caller
 from postroom.core.db import Batch, Change, Database
 from postroom.errors import Conflict, Forbidden, NotFound, RateLimited
-from postroom.mail.identity.model import ReplyWait
+from postroom.mail.identity.model import NOWHERE, ReplyWait
 from postroom.mail.identity.service import ALIVE_MS, Agents
 from postroom.mail.messages.model import (
     ATTEMPT_TIMEOUT_S,
@@ -160,7 +160,8 @@ class Messages:
         name = await self._inbox(caller, agent, reads_only=False)
 
         async def look() -> list[Message]:
-            return [message for id in await self.store.waiting(name, limit + 1) for message in await self.store.get(id)]
+            ids = await self.store.waiting(name, limit + 1)
+            return await self.store.load(ids) if ids else []
 
         found = await self.db.signals.wait(look, [f"agent:{name}"], wait_s, _keep)
         return Inbox(name, found[:limit], has_more=len(found) > limit)
@@ -290,6 +291,8 @@ class Messages:
     async def _inbox(self, caller: Caller, agent: str | None, reads_only: bool) -> str:
         """Return the name of an inbox; raise Conflict if its messages go to somebody else's place."""
         name = caller.name if agent is None else await self.agents.resolve(caller, agent)
+        if name != caller.name and caller.role != "admin" and not await self.agents.store.owner(name):
+            await self.agents.store.use(name, caller.token, NOWHERE)  # or a wait would get the next owner's mail
         if name != caller.name and not reads_only:
             owner = await self.agents.store.get(name)  # nobody may have used the name yet
             if owner and owner.adapter and owner.endpoint_id:
