@@ -156,6 +156,7 @@ class Services(CoreServices):
             SettingsUpgrade(settings.config, settings.data, database=database, queues=self.queues).tick,
             self.settings_watcher.tick,
             self.issues.outlets.tick,
+            self.notifications.share_targets,
             self.agents.tick,
             PaneWatcher(self.agents, panes.panes).tick,
             self.messages.tick,

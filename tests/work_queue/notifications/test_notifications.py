@@ -1,7 +1,10 @@
 """Notifications, received by a real ntfy."""
 
 import asyncio
+import json
+import os
 import socket
+import sys
 from contextlib import closing
 
 import apsw
@@ -178,3 +181,23 @@ async def test_a_dead_letter_is_notified_although_the_daemon_is_killed(tmp_path,
     assert message["message"].endswith(f"/todos/{todo['id']}")
     assert "nfty://" not in capfd.readouterr().err
     assert not any(topic.name.encode() in file.read_bytes() for file in tmp_path.glob("postroom.db*"))
+
+
+async def test_an_embedded_workers_dead_letters_are_notified_without_its_secrets(post, anna, topic):
+    await configure(post, topic.url)
+    for title in ("First", "Second"):
+        await anna.create("q", title, max_attempts=1)
+    handler = "def fail(todo):\n    raise OSError('shop-7f3a9c1e5b: postgresql://shop:hunter2@db/shop')\n"
+    (post.settings.data / "tasks.py").write_text(handler)
+    words = ["worker", "tasks:fail", "--queue", "q", "--until-empty", "--database", post.settings.database]
+    variables = os.environ | {"SHOP_API_TOKEN": "shop-7f3a9c1e5b"}
+    worker = await asyncio.create_subprocess_exec(
+        sys.executable, "-m", "postroom", *words, cwd=post.settings.data, env=variables
+    )
+    await asyncio.wait_for(worker.wait(), PATIENCE_S)
+    [message] = await deliver(post, topic)
+    assert message["title"] == "Postroom: 2 dead letters"
+    assert "OSError: [redacted]: postgresql://shop:[redacted]@" in message["message"]
+    status = json.dumps(await anna.request("GET", "/v1/status"))
+    assert "hunter2" not in status
+    assert "7f3a9c1e5b" not in status

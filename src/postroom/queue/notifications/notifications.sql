@@ -17,3 +17,15 @@ returning seen_problems.key;
 -- name: forget
 delete from seen_problems
 where last_seen_at < {now} - :notified_after_ms or (not notified and last_seen_at < {now} - :after_ms);
+
+-- name: targets
+select name, events, queues from notify_targets
+order by name, daemon;
+
+-- name: forget_targets
+delete from notify_targets
+where daemon = :daemon;
+
+-- name: add_targets
+insert into notify_targets (daemon, name, events, queues)
+select :daemon, name, events, queues from {rows: name text, events text, queues text};

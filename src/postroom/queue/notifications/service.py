@@ -2,10 +2,12 @@
 
 import asyncio
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 from postroom.core import settings_loader
 from postroom.core.auth.model import Caller
+from postroom.core.db import Row
 from postroom.core.problem import Problem
 from postroom.core.settings import NotifyEvent, NotifyTarget, Settings
 from postroom.errors import Invalid, NotFound
@@ -27,17 +29,42 @@ LABELS = {"dead": "Dead letter", "question": "Question", "plan": "Plan", "approv
 class Notifications:
     """Each target gets its own effects, so that a failing target neither delays nor repeats another's messages."""
 
-    def __init__(self, outbox: Outbox, initial: Settings) -> None:
+    def __init__(self, outbox: Outbox, initial: Settings | None = None) -> None:
+        """An embedded client has no settings. It only stores notifications, which a daemon sends."""
         self.outbox = outbox
-        self.file = initial.config
+        self.settings = initial or Settings(config=Path())
         self._unusable: list[Problem] = []
-        self.browser_url = initial.browser_url
+        self._shared: list[dict[str, str]] | None = None
         self.observers = {event: Observer(handle=self._observe, kinds=()) for event in EVENTS.values()}
-        self.configure(initial.notify)
+        self.configure(self.settings.notify)
         for observer in self.observers.values():
             outbox.todos.observe(observer)
         outbox.todos.observe(Observer(handle=self._observe, kinds={"dead"}, queues={OUTBOX}))
         outbox.register(KIND, Handler(perform=self._perform, merge=_merge))
+
+    async def share_targets(self) -> None:
+        """Store what this daemon's targets want, if that has changed, so that embedded clients notify them too."""
+        rows = [
+            {"name": target.name, "events": " ".join(target.events), "queues": " ".join(target.queues)}
+            for target in self.targets.values()
+        ]
+
+        async def store(tx: TodoTransaction) -> None:
+            await tx.run("notifications.forget_targets", daemon=self.outbox.daemon)
+            await tx.run("notifications.add_targets", daemon=self.outbox.daemon, rows=rows)
+
+        if rows != self._shared:
+            await self.outbox.todos.transaction(store)
+            self._shared = rows
+
+    def follow(self, shared: Sequence[Row]) -> None:
+        """Use the targets that daemons have stored."""
+        self.configure(
+            [
+                NotifyTarget(name=name, url="", events=events.split(), queues=queues.split())
+                for name, events, queues in shared
+            ]
+        )
 
     def problems(self) -> list[Problem]:
         """Return the targets that the last `check_targets` found unusable."""
@@ -71,12 +98,17 @@ class Notifications:
         """Send a test message to each target of the file as it is now, without the outbox."""
         caller.check_admin()
         try:
-            values = {"config": self.file, "notify": settings_loader.read(self.file).get("notify", [])}
-            self.configure(settings_loader.check(Settings, values, self.file).notify)
+            values = {
+                "config": self.settings.config,
+                "notify": settings_loader.read(self.settings.config).get("notify", []),
+            }
+            self.configure(settings_loader.check(Settings, values, self.settings.config).notify)
         except ValueError as error:
             raise Invalid(str(error)) from None
         if not self.targets:
-            raise NotFound("no notifications are configured", hint=f"add [[notify]] with name and url to {self.file}")
+            raise NotFound(
+                "no notifications are configured", hint=f"add [[notify]] with name and url to {self.settings.config}"
+            )
         return await asyncio.gather(*(asyncio.to_thread(self._test, target) for target in self.targets.values()))
 
     def configure(self, targets: Sequence[NotifyTarget]) -> None:
@@ -99,7 +131,7 @@ class Notifications:
         digest = Digest.model_validate(attempt.payload)
         target = self.targets.get(digest.target)
         if target is None:  # another daemon may have it
-            raise EffectFailed(f"there is no [[notify]] named {digest.target} in {self.file}")
+            raise EffectFailed(f"there is no [[notify]] named {digest.target} in {self.settings.config}")
         sender = await asyncio.to_thread(Sender, target.url)
         title = digest.title()  # a service without titles gets it as the body's first line
         body = digest.body(self._base_url(target), sender.max_length - len(title) - 2)
@@ -113,7 +145,7 @@ class Notifications:
         return NotifyResult(name=target.name, error=None)
 
     def _base_url(self, target: NotifyTarget) -> str:
-        return (target.base_url or self.browser_url).rstrip("/")
+        return (target.base_url or self.settings.browser_url).rstrip("/")
 
 
 def _wants(target: NotifyTarget, item: Item) -> bool:

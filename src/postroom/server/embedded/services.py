@@ -8,6 +8,7 @@ import time
 from collections.abc import AsyncGenerator
 from contextlib import suppress
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from postroom.core import db
 from postroom.core.auth.model import Caller
@@ -20,6 +21,9 @@ from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.service import LONGEST_GAP_MS
 from postroom.server.core_services import CoreServices
 from postroom.unattended.issues.outlets import Outlets
+
+if TYPE_CHECKING:
+    from postroom.queue.notifications.service import Notifications
 
 TICK_S = 1.0
 CLOSE_TIMEOUT_S = 10
@@ -36,6 +40,7 @@ class Services(CoreServices):
         self.outbox = Outbox(self.todos, "embedded")
         self.outlets = Outlets(self.outbox)
         self.is_observing = False
+        self.notifications: Notifications | None = None
         self.callers: dict[str, Caller] = {}
         self.calls: set[asyncio.Future[None]] = set()
         """The calls in progress."""
@@ -54,6 +59,7 @@ class Services(CoreServices):
         """Expire leases and end delays, unless a daemon runs: its observers must see those transitions."""
         await self.agents.record_seen()
         await self._follow_outlets()
+        await self._follow_notify_targets()
         await self.checked_attempts.refresh()
         drift_s = _clock_drift_s()
         if await self.database.run("embedded.daemon_runs"):
@@ -75,6 +81,16 @@ class Services(CoreServices):
 
             self.is_observing = True
             observe(self.outbox, self.outlets)
+
+    async def _follow_notify_targets(self) -> None:
+        """Store the notifications that transitions cause, once any daemon has a target for them."""
+        targets = await self.database.run("notifications.targets")
+        if targets and not self.notifications:
+            from postroom.queue.notifications.service import Notifications  # it imports the settings
+
+            self.notifications = Notifications(self.outbox)
+        if self.notifications:
+            self.notifications.follow(targets)
 
     async def keep_ticking(self) -> None:
         """Tick until cancelled."""
