@@ -366,7 +366,8 @@ def _describe_disk(runner: dict[str, Any]) -> str:
 
 
 def _describe_budget(cost: dict[str, Any], runner: dict[str, Any]) -> str:
-    budgets = [_join_amounts(runner.get("daily_budget_usd"), runner.get("daily_budget_tokens"))]
+    tokens = cost.get("budget_tokens") or runner.get("daily_budget_tokens")
+    budgets = [_join_amounts(runner.get("daily_budget_usd"), tokens)]
     if shared_usd := cost.get("shared_budget_usd"):
         budgets.append(f"{dollars(shared_usd)} shared")
     return ", ".join(filter(None, budgets))

@@ -9,6 +9,9 @@ from typing import TYPE_CHECKING, NamedTuple, Self
 if TYPE_CHECKING:
     from postroom.core.settings import Runner, Settings
 
+DEFAULT_TOKENS = 100_000_000
+"""A day's tokens for which no cost is reported. Most are cached, so at list prices they cost about $50."""
+
 
 class MachineLimits(NamedTuple):
     """The top-level settings of these names. None stands for no limit."""
@@ -50,6 +53,12 @@ class MachineLimits(NamedTuple):
 
 
 NO_LIMITS = MachineLimits()
+
+
+def limit_unpriced_tokens(runner: "Runner", *, has_shared_budget: bool) -> int | None:
+    """Return how many tokens a runner may use in a day that its budgets in dollars do not count."""
+    has_budget = has_shared_budget or runner.daily_budget_usd
+    return DEFAULT_TOKENS if has_budget and "daily_budget_tokens" not in runner.model_fields_set else None
 
 
 class Capacity(NamedTuple):

@@ -300,10 +300,12 @@ class Runner(Table):
     default is 64 per core and at least 512, unless the runner has a `wrapper`."""
     runs_an_hour: Annotated[int, Field(ge=1)] = 20
     """Rate limit: the maximum number of runs started per hour."""
-    daily_budget_usd: Annotated[float, Field(gt=0)] | None = None
+    daily_budget_usd: Limit[Annotated[float, Field(gt=0)]] = None
     """No run starts once the reported cost of the UTC day has reached this amount."""
-    daily_budget_tokens: Annotated[int, Field(gt=0)] | None = None
-    """A daily budget in input plus output tokens, for programs that report no cost."""
+    daily_budget_tokens: Limit[Annotated[int, Field(gt=0)]] = None
+    """No run starts once the input plus output tokens of the UTC day have reached this number, or `false` for no limit.
+    By default, only the tokens of programs that report no cost count, up to 100 million. That default goes with the
+    daily budgets in dollars, so it is off if there is none."""
 
     @model_validator(mode="after")
     def _check_boundary(self) -> Self:

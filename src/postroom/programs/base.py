@@ -44,6 +44,8 @@ class Program(ABC):
     """Names what the sandbox needs if it has no login."""
     read_only_arguments: ClassVar[Sequence[str]] = ()
     """What keeps a reviewer from writing."""
+    reports_cost: ClassVar[bool] = False
+    """Whether it says what its requests cost in dollars."""
     budget_option: ClassVar[str] = ""
     """The option that ends a turn at a cost in dollars, if the program has one."""
     long_command_variables: ClassVar[Mapping[str, str]] = {}

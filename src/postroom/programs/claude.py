@@ -183,6 +183,7 @@ class ClaudeCode(Program):
         variable="CLAUDE_CONFIG_DIR",
         account_keys=("oauthAccount", "primaryApiKey"),
     )
+    reports_cost = True
     budget_option = "--max-budget-usd"
     long_command_variables: ClassVar[Mapping[str, str]] = {"BASH_DEFAULT_TIMEOUT_MS": "600000"}
     key = "ANTHROPIC_API_KEY"

@@ -124,6 +124,7 @@ class OpencodeParser(Parser):
 class Opencode(Program):
     """opencode."""
 
+    reports_cost = True
     parser_class = OpencodeParser
     read_only_arguments = ("--agent", "plan")
     login = Login(

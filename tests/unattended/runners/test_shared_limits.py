@@ -72,6 +72,40 @@ async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
     assert todo.state == "done"
 
 
+async def test_an_issues_spending_outlasts_its_todos(rig):
+    rig.top_level = {"issue_budget_usd": 0.25}
+    await rig.configure(WORK + say("Done"), acts_as="claude")
+    first, _ = await rig.finish(await rig.create(subject="issue-7"))
+    assert first.state == "done"
+    await rig.post.let_pass(15 * 86_400)
+    assert not await rig.runners.list_runs()
+    assert "has used $0.25" in await question_of(rig, await rig.create(subject="issue-7"))
+
+
+@pytest.mark.parametrize(
+    ("limits", "cost_usd", "left_tokens"),
+    [({}, None, 0), ({}, 20, None), ({"daily_budget_tokens": False}, None, None)],
+    ids=["by default", "not if dollars count them", "not if it is turned off"],
+)
+async def test_tokens_without_a_cost_have_a_daily_budget(rig, limits, cost_usd, left_tokens):
+    await rig.post.let_pass(86_400 - time.time() % 86_400 + 60)  # far from the next midnight
+    rig.top_level = {"daily_budget_usd": 50}
+    await rig.configure("hold", **limits)
+    await rig.create()
+    await until((rig.folder / "token").exists)
+    [run] = await rig.runners.list_runs()
+    store = RunStore(rig.post.app.state.services.database)
+    await store.observe(run.id, Progress(input_tokens=110_000_000, cost_usd=cost_usd))
+    [day] = await rig.runners.list_costs()
+    assert day.left_tokens == left_tokens
+    assert (day.left_usd is None) == (cost_usd is None)
+    rig.let_go()
+    await rig.finish(run.todo_id)
+    if left_tokens == 0:
+        [problem] = [problem for problem in await rig.problems() if "paused" in problem["what"]]
+        assert "(daily_budget_tokens)" in problem["why"]
+
+
 async def test_the_daily_budget_interrupts_a_run_and_pauses_all_runners(rig):
     rig.top_level = {"daily_budget_usd": 1, "at_once": 1}
     await rig.configure(name="writer", queues=["docs"])

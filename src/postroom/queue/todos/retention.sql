@@ -1,18 +1,27 @@
 -- See todos.sql for the marks in braces.
 
--- fragment: has_no_live_dependent
+-- fragment: is_needless
+-- A predecessor stays while a dependent can still run. Work whose publication is held, has failed or is under way
+-- stays until it is published or dismissed, and so does that publication.
 (not linked or (
   select 1 from dependencies
   where after_id = todos.id and (select state from todos as later where later.id = todo_id) <> 'done' limit 1
+) is null)
+and ((merge_state is null and (queue <> '_outbox' or kind <> 'publish')) or (
+  select 1 from todos as effect
+  where effect.subject = case when todos.queue = '_outbox' then todos.subject
+                         else '_outbox:' || coalesce(todos.subject, 'todo:' || todos.id) end
+    and effect.kind = 'publish' and effect.state <> 'done' and coalesce(effect.reason, '') <> 'cancelled'
+  limit 1
 ) is null);
 
 -- name: expired
--- The shortest retention of all queues bounds the index scan. A predecessor stays while a dependent can still run.
+-- The shortest retention of all queues bounds the index scan.
 select id, updated_at from (
   select id, updated_at from todos
   where state = 'done' and completed_at < {now} - 1000 * (select min(keep_done_s) from queues)
     and completed_at + 1000 * (select keep_done_s from queues where name = queue) < {now}
-    and {retention.has_no_live_dependent}
+    and {retention.is_needless}
   order by completed_at
   limit :limit
 ) as done
@@ -21,7 +30,7 @@ select id, updated_at from (
   select id, updated_at from todos
   where reason is not null and updated_at < {now} - 1000 * (select min(keep_dead_s) from queues)
     and updated_at + 1000 * (select keep_dead_s from queues where name = queue) < {now}
-    and {retention.has_no_live_dependent}
+    and {retention.is_needless}
   limit :limit
 ) as dead;
 
@@ -70,4 +79,4 @@ where id is not null;
 -- Since it was found, a todo may have been retried or become a predecessor. `dependencies.lock` comes first.
 delete from todos
 where id {in ids} and updated_at <= :updated_at
-  and {retention.has_no_live_dependent};
+  and {retention.is_needless};

@@ -4,10 +4,11 @@ from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from postroom.core.machine_limits import MachineLimits
+from postroom.core.machine_limits import MachineLimits, limit_unpriced_tokens
 from postroom.core.redaction import Redactor
 from postroom.core.settings import Runner
 from postroom.programs.accounts import variables_of
+from postroom.programs.variants import name_of, program_of, variants
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.shell import Shell
@@ -19,17 +20,33 @@ _HOLD_67_MB = 'x=x; while test ${#x} -lt 60000000; do x="$x$x"; done; sleep 60; 
 _START_30_PROCESSES = "sleep 60 & " * 30 + "wait"
 
 
-def describe_limits(limits: MachineLimits) -> str:
+def describe_limits(limits: MachineLimits, runner: Runner) -> str:
+    """Say which limits apply to a runner's programs."""
     parts = []
     if limits.at_once:
         parts.append("One run at a time." if limits.at_once == 1 else f"{limits.at_once} runs at a time.")
+    programs = variants(runner)
+    unpriced = [name_of(variant.program) for variant in programs if not program_of(variant).reports_cost]
+    if len(unpriced) < len(programs):
+        parts += _describe_dollars(limits)
+    if unpriced:
+        parts.append(f"No budget in dollars applies to {' or '.join(unpriced)}, which reports no cost.")
+        parts.append(f"At most {runner.runs_an_hour} runs an hour, of {runner.time_limit_s / 60:g} minutes each.")
+        default_tokens = limit_unpriced_tokens(runner, has_shared_budget=bool(limits.daily_budget_usd))
+        if tokens := runner.daily_budget_tokens or default_tokens:
+            parts.append(f"If it reports tokens, no run starts after {tokens:,} of them in a day.")
+    return " ".join(parts)
+
+
+def _describe_dollars(limits: MachineLimits) -> list[str]:
+    parts = []
     if limits.daily_budget_usd:
         parts.append(f"${limits.daily_budget_usd:g} a day for all repositories.")
     if limits.issue_budget_usd:
         parts.append(f"${limits.issue_budget_usd:g} for an issue, after which Postroom asks.")
-    if limits.daily_budget_usd or limits.issue_budget_usd:
+    if parts:
         parts.append("Dollars are counted at list prices, also on a subscription.")
-    return " ".join(parts)
+    return parts
 
 
 def find_unenforced(runner: Runner, data: Path) -> list[str]:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from postroom.checking.review import DEFAULT_BUDGET_USD
 from postroom.core.dialog import Dialog
+from postroom.core.machine_limits import DEFAULT_TOKENS
 from postroom.core.settings import Fallback, Runner
 from postroom.programs import KNOWN, accounts
 from postroom.programs.variants import name_of, program_of, variants
@@ -81,12 +82,16 @@ def offer_budgets(plan: RunnerPlan, *, data: Path, dialog: Dialog) -> None:
     unconfined = program.model_copy(update={"sandbox": False})  # the sandbox's own login may come later
     if not accounts.account_of(unconfined, data).is_subscription:
         return
-    dialog.say(
-        f"{name_of(program.program)} has a subscription, which is not billed by use. Budgets can still keep one issue "
-        "from using up your plan: they count what the tokens would cost at list prices, if the program reports that."
-    )
     limits = plan.limits
+    counted = "what the tokens would cost at list prices"
     question = f"Stop at ${limits.issue_budget_usd:g} for an issue and ${limits.daily_budget_usd:g} a day?"
+    if not program_of(program).reports_cost:
+        counted = "the tokens that it reports"
+        question = f"Start no more runs after {DEFAULT_TOKENS:,} tokens in a day?"
+    dialog.say(
+        f"{name_of(program.program)} has a subscription, which is not billed by use. Budgets can still keep the work "
+        f"from using up your plan: they count {counted}."
+    )
     if not dialog.confirm(question, default=True):
         plan.drop_budgets()
     dialog.say()

@@ -227,7 +227,7 @@ class RunnerSteps:
         rows += personal.describe_consent(runner)
         if runner.reviewer:
             rows.append(("reviewer", f"{name_of(runner.reviewer)} reviews each change before it is pushed."))
-        if limits := describe_limits(self.plan.limits):
+        if limits := describe_limits(self.plan.limits, runner):
             rows.append(("limits", limits))
         if runner.install_tools:
             rows.append(tools.describe_consent(data))

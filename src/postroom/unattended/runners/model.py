@@ -259,6 +259,8 @@ class DailyCost:
     """The top-level `daily_budget_usd`. This and the following fields are only set for today."""
     left_usd: float | None = None
     """What is left of that budget, or of the runner's own if that is less."""
+    budget_tokens: int | None = None
+    """The runner's `daily_budget_tokens`, or its default if a program has reported no cost."""
     left_tokens: int | None = None
 
 

@@ -228,10 +228,11 @@ select runner, 'budget',
        'its daily budget is used up (daily_budget_'
          || case when sum({runners.total_usd}) >= daily_budget_usd then 'usd' else 'tokens' end || ')',
        null, (day + 1) * 86400000
-from {rows: name text, daily_budget_usd float, daily_budget_tokens bigint}
+from {rows: name text, daily_budget_usd float, daily_budget_tokens bigint, unpriced_tokens bigint}
 join program_costs on runner = name and day = {now} / 86400000
-group by runner, day, daily_budget_usd, daily_budget_tokens
+group by runner, day, daily_budget_usd, daily_budget_tokens, unpriced_tokens
 having sum({runners.total_usd}) >= daily_budget_usd or sum(input_tokens + output_tokens) >= daily_budget_tokens
+  or sum(case when {runners.total_usd} = 0 then input_tokens + output_tokens end) >= unpriced_tokens
 order by 5;
 
 -- name: queues_with_work

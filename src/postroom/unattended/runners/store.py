@@ -11,6 +11,7 @@ from postroom.checking.verify.recipes.project import Project
 from postroom.checking.verify.recipes.recipe import Recipe
 from postroom.core.check_requests import Handover
 from postroom.core.db import Database, Transaction
+from postroom.core.machine_limits import limit_unpriced_tokens
 from postroom.core.repository import repository_name
 from postroom.core.settings import Runner
 from postroom.programs import Usage
@@ -30,7 +31,6 @@ MAX_FAILURES = 3
 """On how many subjects runs must fail in a row. Failures on fewer say more about those than about the runner."""
 RECENT_RUNS = 100
 DAY_MS = 86_400_000
-_LIMITS = {"name", "runs_an_hour", "daily_budget_usd", "daily_budget_tokens"}
 UsageHook = Callable[[Transaction, str], Awaitable[None]]
 
 
@@ -59,7 +59,7 @@ class RunStore:
         """
 
         async def start(tx: Transaction) -> str | None:
-            pauses = await tx.run("runners.pauses", rows=[runner.model_dump(include=_LIMITS)])
+            pauses = await tx.run("runners.pauses", rows=[_list_limits(runner, budget)])
             holders = [] if job.take else [runner.name, job.slot.account_holder, job.slot.own_holder]
             if job.needs_working_base:
                 holders.append(base_holder_of(runner.name))
@@ -194,7 +194,7 @@ class RunStore:
 
     async def pauses(self, runners: Collection[Runner], budget: DailyBudget | None = None) -> dict[str, Pause]:
         """Return the pauses by their holders."""
-        limits = [runner.model_dump(include=_LIMITS) for runner in runners]
+        limits = [_list_limits(runner, budget) for runner in runners]
         pauses = {
             runner: Pause(cause=cause, reason=reason, started_at=started_at, ends_at=ends_at)
             for runner, cause, reason, started_at, ends_at in await self.db.run("runners.pauses", rows=limits)
@@ -249,6 +249,16 @@ def _date_of(day: int) -> date:
     return date(1970, 1, 1) + timedelta(days=day)
 
 
+def _list_limits(runner: Runner, budget: DailyBudget | None) -> dict[str, object]:
+    return {
+        "name": runner.name,
+        "runs_an_hour": runner.runs_an_hour,
+        "daily_budget_usd": runner.daily_budget_usd,
+        "daily_budget_tokens": runner.daily_budget_tokens,
+        "unpriced_tokens": limit_unpriced_tokens(runner, has_shared_budget=budget is not None),
+    }
+
+
 async def _store_progress(tx: Transaction, run: Run, progress: Progress) -> bool:
     """Update a locked run and the daily totals, and return whether its usage has changed."""
     stored = Usage.total([run])
@@ -259,6 +269,7 @@ async def _store_progress(tx: Transaction, run: Run, progress: Progress) -> bool
     added = dict(vars(usage - stored))
     if not any(added.values()):
         return False
+    await tx.run("gates.note_spending", id=run.id)
     estimate_usd = added.pop("unreported_usd")
     await _add_to_totals(tx, run.runner, run.program, **added)
     if estimate_usd:

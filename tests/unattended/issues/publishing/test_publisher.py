@@ -332,3 +332,17 @@ async def test_an_attempt_is_superseded_once_a_later_run_is_done(project, launch
     assert launcher.last_job.start.superseded_runs == []
     await project.work()
     assert launcher.last_job.start.superseded_runs == [failed]
+
+
+@on("memory")
+async def test_work_that_is_not_published_outlasts_the_retention(project, hosted, post):
+    await project.configure(account="read-only")
+    await project.add()
+    await settle(post)
+    await post.let_pass(100 * 86_400)
+    await project.configure()
+    await project.retry_dead()
+    assert len(hosted.pulls()) == 1
+    post.app.state.services.todos.retention.paused_until = 0
+    await post.let_pass(1)
+    assert not await project.state.runners.list_runs()

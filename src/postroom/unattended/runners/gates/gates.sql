@@ -22,3 +22,18 @@ where kind <> 'planning'
 -- name: of_lease
 select kind from gates
 where lease_id = :lease_id;
+
+-- name: note_spending
+insert into spending (run_id, subject, started_at, cost_usd, unreported_usd)
+select id, subject, started_at, cost_usd, unreported_usd from runs
+where id = :id and subject is not null
+on conflict (run_id) do update set cost_usd = excluded.cost_usd, unreported_usd = excluded.unreported_usd;
+
+-- name: spent
+select sum(cost_usd), sum(unreported_usd) from spending
+where subject = :subject and started_at >= :since;
+
+-- name: forget_spending
+-- The approval is deleted with its todo, and what it has settled must not count again then.
+delete from spending
+where subject = :subject and started_at < :before;

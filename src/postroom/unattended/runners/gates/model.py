@@ -84,17 +84,15 @@ class Gate:
 
 @dataclass(frozen=True, kw_only=True)
 class IssueBudget:
-    """What a subject may spend before a person is asked, and the runs that count towards it."""
+    """What a subject may spend before a person is asked, and what it has spent."""
 
     limit_usd: float
     renewed_at: int
     """When more spending was last approved, or 0."""
+    spent: Usage
+    """The cost since then, also of the runs that retention has deleted."""
     runs: Sequence[Run]
-    """All of the subject's, oldest first."""
-
-    @property
-    def spent(self) -> Usage:
-        return Usage.total(run for run in self.runs if run.started_at >= self.renewed_at)
+    """Those of the subject that are still stored, oldest first."""
 
     @property
     def left_usd(self) -> float:
@@ -110,7 +108,9 @@ class IssueBudget:
         ]
         if self.spent.unreported_usd:
             sentences.append("The estimate is for requests whose cost was not reported, because a turn was cut off.")
-        return " ".join([*sentences, self._describe_progress()])
+        if self.runs:
+            sentences.append(self._describe_progress())
+        return " ".join(sentences)
 
     def _describe_progress(self) -> str:
         lead = "After one run" if len(self.runs) == 1 else f"After {len(self.runs)} runs"

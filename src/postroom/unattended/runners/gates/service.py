@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from postroom.core.db import Database, Transaction
+from postroom.programs import Usage
 from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
 from postroom.unattended.runners.gates.model import MAX_PLAN, Gate, IssueBudget, is_only_assent, last_plan, needs_plan
@@ -37,7 +38,10 @@ class Gates:
         gates = await self.list_for(subject)
         renewals = [gate.answered_at or 0 for gate in gates if gate.kind == "budget" and gate.is_passed]
         runs = [Run(*row) for row in await self._db.run("gates.runs", subject=subject)]
-        return IssueBudget(limit_usd=limit_usd, renewed_at=max(renewals, default=0), runs=runs)
+        renewed_at = max(renewals, default=0)
+        [(cost_usd, unreported_usd)] = await self._db.run("gates.spent", subject=subject, since=renewed_at)
+        spent = Usage(cost_usd=cost_usd, unreported_usd=unreported_usd)
+        return IssueBudget(limit_usd=limit_usd, renewed_at=renewed_at, spent=spent, runs=runs)
 
     async def admit(self, todo: Todo, start: StartDecision, *, budget_usd: float | None) -> StartDecision | Gate:
         """Return the start of a claimed todo with its plan and budget, or the gate to ask about."""
@@ -47,6 +51,8 @@ class Gates:
             return await self._add(todo, replace(plan, is_repeated=True))  # it calls for no revision
         if budget_usd:
             budget = await self.read_budget(todo.thread, budget_usd)
+            if budget.renewed_at:
+                await self._db.run("gates.forget_spending", subject=todo.thread, before=budget.renewed_at)
             if not budget.left_usd:
                 text = budget.describe_stop(todo.title)
                 is_repeated = any(

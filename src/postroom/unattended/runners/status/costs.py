@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from postroom.core.machine_limits import limit_unpriced_tokens
 from postroom.core.settings import Runner
 from postroom.programs import Usage
 from postroom.unattended.runners.configuration.budget import Balance
@@ -28,9 +29,19 @@ def _with_remainder(cost: DailyCost, runner: Runner, shared: Balance | None) -> 
         remainders_usd.append(shared.left_usd)
     if runner.daily_budget_usd:
         remainders_usd.append(max(0, runner.daily_budget_usd - usage.total_usd))
+    limit_tokens = runner.daily_budget_tokens
+    used_tokens = usage.tokens
+    unpriced = Usage.total(share for share in cost.programs if not (share.cost_usd or share.unreported_usd))
+    if unpriced.tokens and not limit_tokens:
+        limit_tokens = limit_unpriced_tokens(runner, has_shared_budget=shared is not None)
+        used_tokens = unpriced.tokens
+    if usage.tokens and not usage.total_usd:  # the budgets in dollars have not limited it
+        remainders_usd = []
+        shared = None
     return replace(
         cost,
         shared_budget_usd=shared.limit_usd if shared else None,
         left_usd=min(remainders_usd, default=None),
-        left_tokens=max(0, runner.daily_budget_tokens - usage.tokens) if runner.daily_budget_tokens else None,
+        budget_tokens=limit_tokens,
+        left_tokens=max(0, limit_tokens - used_tokens) if limit_tokens else None,
     )
