@@ -26,20 +26,26 @@ class Configuration:
     withheld: list[str] = field(default_factory=list)
     """The runner's `copy` files."""
     runner: "Runner | None" = None
+    sources: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    """The tables `[[source]]`, which may have a token for the clone's forge."""
 
 
 def configure(git: Repository, settings: "Settings | None") -> Configuration:
     secrets = Secrets()
     data = data_folder()
     runner = None
+    sources = []
     if settings:
+        from postroom.core.settings_loader import read  # without settings, pydantic need not be loaded
+
+        sources = read(settings.config).get("source", [])
         secrets = Secrets.of(settings)
         data = settings.data
         runners = map(MachineLimits.of(settings).apply_to, settings.runner)
         runner = next((runner for runner in runners if _is_same_clone(git, runner.repository)), None)
     if not runner:
         sandbox = SandboxConfig(data=str(data.resolve()), repository=str(git.folder), private=sorted(secrets.files))
-        return Configuration(sandbox=sandbox, environment=secrets.environment({}))
+        return Configuration(sandbox=sandbox, environment=secrets.environment({}), sources=sources)
     from postroom.programs.personal.server_variables import reserve_for_servers  # slow to load
 
     sandbox = sandbox_config_of(runner, data.resolve(), private=secrets.files)
@@ -50,6 +56,7 @@ def configure(git: Repository, settings: "Settings | None") -> Configuration:
         base=None if runner.base == "HEAD" else runner.base,
         withheld=runner.copy_paths,
         runner=runner,
+        sources=sources,
     )
 
 

@@ -3,10 +3,10 @@
 from typing import NamedTuple
 from urllib.parse import quote
 
-from postroom.forges.connect import locate
 from postroom.forges.errors import Missing
 from postroom.forges.github import api_url
 from postroom.forges.http import create_client, exchange
+from postroom.forges.model import Location
 
 
 class PublicPull(NamedTuple):
@@ -15,9 +15,8 @@ class PublicPull(NamedTuple):
     description: str
 
 
-async def read_pull(remote_url: str, number: int) -> PublicPull:
+async def read_pull(location: Location, number: int) -> PublicPull:
     """Raise ForgeError if the forge does not show it."""
-    location = await locate(remote_url)
     url = {
         "github": f"{api_url(location.url)}/repos/{location.repository}/pulls/{number}",
         "gitea": f"{location.url}/api/v1/repos/{location.repository}/pulls/{number}",

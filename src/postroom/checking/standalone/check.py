@@ -76,9 +76,7 @@ class BranchCheck:
     def run(self) -> ChangeReport:
         """Return the report, or raise CannotCheck or OSError."""
         withheld = self.configuration.withheld
-        revisions = find_revisions(
-            self.git, self.options, runner_base=self.configuration.base, private=withheld, dialog=self.dialog
-        )
+        revisions = find_revisions(self.git, self.options, self.configuration, self.dialog)
         if self._obstacle and not self.dialog.may_ask:
             hint = "if you trust the change with all your rights, add --no-sandbox"
             raise CannotCheck(f"there is no sandbox: {self._obstacle}", hint=hint)

@@ -86,9 +86,8 @@ class LocalCheck:
             take_turn_to_test(folder, self.clone.folder, while_waiting=say_once, is_apart=is_apart),
         ):
             work_tree = borrow(self.clone, folder / "source")
-            revisions = find_revisions(
-                work_tree, self.options, runner_base=self.configuration.base, private=(), dialog=self.dialog
-            )
+            configuration = replace(self.configuration, withheld=[])  # a local check has all the user's files
+            revisions = find_revisions(work_tree, self.options, configuration, self.dialog)
             source = Repository(folder / "source")
             changed = Listings(source).changed(revisions.base.commit, revisions.head)
             recipe = self._choose_recipe(source, revisions, folder, changed)

@@ -2,7 +2,8 @@
 
 import re
 import shlex
-from collections.abc import Callable
+from collections.abc import Mapping, Sequence
+from typing import Any
 from urllib.parse import urlsplit
 
 from postroom.checking.standalone.model import Revisions
@@ -26,7 +27,7 @@ def names_pull(git: Repository, ref: str) -> bool:
     return ref.startswith(("http://", "https://"))
 
 
-def fetch_pull(git: Repository, ref: str, *, base: Base | None, warn: Callable[[str], None]) -> Revisions:
+def fetch_pull(git: Repository, ref: str, *, base: Base | None, sources: Sequence[Mapping[str, Any]]) -> Revisions:
     """Return a pull request's head and, unless there is a `base`, the present tip of its target."""
     remote, number = _locate(git, ref)
     head = _fetch(git, remote, f"refs/pull/{number}/head", f"refs/merge-requests/{number}/head")
@@ -34,7 +35,7 @@ def fetch_pull(git: Repository, ref: str, *, base: Base | None, warn: Callable[[
         raise CannotCheck(f"{remote} has no pull request {number}", hint="postroom verify URL-OF-THE-PULL-REQUEST")
     description = ""
     if not base:
-        branch, description = _ask_forge(git, remote, number, warn)
+        branch, description = _ask_forge(git, remote, number, sources)
         base = Base(_fetch(git, remote, f"refs/heads/{branch}"), f"{remote}/{branch}")
         if not base.commit:
             raise CannotCheck(f"its target {base.name} is gone", hint=f"postroom verify {number} --base BRANCH")
@@ -73,17 +74,13 @@ def _fetch(git: Repository, remote: str, *refs: str) -> str:
     return ""
 
 
-def _ask_forge(git: Repository, remote: str, number: int, warn: Callable[[str], None]) -> tuple[str, str]:
-    """Return a pull request's target branch and its description."""
-    import asyncio  # these take longer to load than an unchanged branch takes to answer
-
-    from postroom.forges.errors import ForgeError
-    from postroom.forges.public import read_pull
+def _ask_forge(git: Repository, remote: str, number: int, sources: Sequence[Mapping[str, Any]]) -> tuple[str, str]:
+    """Return a pull request's target branch and its description. A pass against a guess would prove nothing."""
+    from postroom.forges.errors import ForgeError  # these take longer to load than an unchanged branch takes to answer
+    from postroom.forges.remotes import read_target
 
     try:
-        return asyncio.run(read_pull(git("remote", "get-url", "--", remote), number))
+        return read_target(git("remote", "get-url", "--", remote), number, sources)
     except ForgeError as error:
-        listing = git("ls-remote", "--symref", remote, "HEAD", timeout_s=FETCH_TIMEOUT_S)
-        branch = listing.partition("\t")[0].removeprefix("ref: refs/heads/")
-        warn(f"the target is assumed to be {branch}, since {error}. --base names another.")
-        return branch, ""
+        hint = f"postroom verify {number} --base {remote}/BRANCH, or set your token for the forge, such as GH_TOKEN"
+        raise CannotCheck(f"the target of pull request {number} is unknown: {error}", hint=hint) from None

@@ -4,6 +4,7 @@ import shlex
 from collections.abc import Sequence
 from pathlib import Path
 
+from postroom.checking.configuration import Configuration
 from postroom.checking.standalone import pulls
 from postroom.checking.standalone.model import Revisions, VerifyOptions
 from postroom.checking.verify.evidence.model import Base
@@ -26,20 +27,19 @@ def find_repository(folder: Path) -> Repository:
         raise CannotCheck(f"{folder}: {reason}", hint="cd YOUR-REPOSITORY && postroom verify") from None
 
 
-def find_revisions(
-    git: Repository, options: VerifyOptions, *, runner_base: str | None, private: Sequence[str], dialog: Dialog
-) -> Revisions:
-    """Return a change that can be merged, or raise CannotCheck. Untracked files that are `private` stay out of it."""
+def find_revisions(git: Repository, options: VerifyOptions, configuration: Configuration, dialog: Dialog) -> Revisions:
+    """Return a change that can be merged, or raise CannotCheck. Untracked files that are withheld stay out of it."""
+    runner_base = configuration.base
     base = None if options.base is None else Base(_resolve(git, options.base), options.base)
     if options.ref and pulls.names_pull(git, options.ref):
         with dialog.waiting("fetching the pull request"):
-            revisions = pulls.fetch_pull(git, options.ref, base=base, warn=dialog.warn)
+            revisions = pulls.fetch_pull(git, options.ref, base=base, sources=configuration.sources)
     elif options.ref is not None:
         head = _resolve(git, options.ref)
         base = base or find_default_base(git, runner_base)
         revisions = Revisions(head, options.ref, base, subject=_full_name(git, options.ref) or head)
     else:
-        revisions = _working_tree(git, base or find_default_base(git, runner_base), private, dialog)
+        revisions = _working_tree(git, base or find_default_base(git, runner_base), configuration.withheld, dialog)
     if options.local:  # what is installed may not fit the base's newer commits
         fork = git.query("merge-base", revisions.base.commit, revisions.head) or revisions.base.commit
         revisions = revisions._replace(base=revisions.base._replace(commit=fork))

@@ -1,14 +1,12 @@
-"""Find the forge behind the remote, and keep one pull request there. Any request may raise a ForgeError."""
+"""Keep one pull request on a forge. Any request may raise a ForgeError."""
 
 import asyncio
 import time
-from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
 from urllib.parse import quote, urlencode
 
-from postroom.forges import credentials, description
-from postroom.forges.connect import FORGES, connect, locate, parse_remote
+from postroom.forges import description
+from postroom.forges.connect import connect
 from postroom.forges.errors import RateLimited, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Location, PullRequest
@@ -18,35 +16,6 @@ from postroom.terminal.publishing.wording import Proposal
 SETTLE_S = 10.0
 """For so long, a forge may still be opening a pull request whose sender has got no answer."""
 POLL_S = 0.5
-
-Sources = Sequence[Mapping[str, Any]]
-"""The tables `[[source]]` of the settings file."""
-
-
-def find_location(remote_url: str, sources: Sources) -> Location:
-    """`init` may have been told the forge of a remote that does not reveal it, such as an SSH alias."""
-    origin, path = parse_remote(remote_url)
-    is_ssh = not remote_url.startswith(("http://", "https://"))
-    known = [source for source in sources if source.get("provider") in FORGES and _has_repository(source, path)]
-    if is_ssh and len(known) == 1 and origin not in ("https://github.com", "https://gitlab.com"):
-        return asyncio.run(locate(remote_url, kind=known[0]["provider"], url=_url_of(known[0])))
-    return asyncio.run(locate(remote_url))
-
-
-def find_token(location: Location, sources: Sources) -> str:
-    """Return "" if this machine has none."""
-    on_forge = [source for source in sources if source.get("token") and _url_of(source) == location.url]
-    on_forge.sort(key=lambda source: not _has_repository(source, location.repository))
-    credential = credentials.find(location, [source["token"] for source in on_forge])
-    return credential.token if credential else ""
-
-
-def _url_of(source: Mapping[str, Any]) -> str:
-    return str(source.get("url") or f"https://{source.get('provider')}.com").rstrip("/")
-
-
-def _has_repository(source: Mapping[str, Any], path: str) -> bool:
-    return path.lower() in map(str.lower, source.get("repositories", ()))
 
 
 def link_to_new_pull(location: Location, *, branch: str, base: str) -> str:

@@ -21,6 +21,7 @@ from postroom.errors import Conflict, Forbidden, PostroomError
 from postroom.forges import credentials
 from postroom.forges.errors import ForgeError, Temporary, UnknownForge
 from postroom.forges.model import Location, PullRequest
+from postroom.forges.remotes import Sources, find_location, find_token
 from postroom.git.objects import list_commits
 from postroom.git.plan_result import list_step_commits
 from postroom.git.remotes import find_upstream
@@ -80,7 +81,7 @@ class _Publisher:
         self._notes: list[str] = []
         sources = settings_loader.read(settings.config).get("source", []) if settings else []
         self._location = self._locate(sources)
-        token = hosting.find_token(self._location, sources) if self._location else ""
+        token = find_token(self._location, sources) if self._location else ""
         self._pulls = hosting.PullRequests(self._location, token) if self._location and token else None
 
         configuration = configure(git, settings)
@@ -123,9 +124,9 @@ class _Publisher:
         proposal = wording.write_proposal(plan, self._scrubber, commit=commit, warnings=warnings)
         return self._propose(replace(publication, commit=commit, own_commits=own_commits), proposal, pull)
 
-    def _locate(self, sources: hosting.Sources) -> Location | None:
+    def _locate(self, sources: Sources) -> Location | None:
         try:
-            return hosting.find_location(self._remote.url, sources)
+            return find_location(self._remote.url, sources)
         except ForgeError as error:
             if self._remote.url.startswith("http") and not isinstance(error, UnknownForge):
                 raise  # git has just reached that host
