@@ -16,6 +16,7 @@ import pytest
 from cli.in_process import postroom, refuse, run
 from conftest import Post, create_database
 from patience import PATIENCE_S
+from postroom import connect
 from postroom.client import Client
 from processes import serve, until
 
@@ -176,3 +177,21 @@ def test_an_interrupted_backup_is_deleted(backup, tmp_path):
     with patch("postroom.core.db.release_0_1.backup.copy", side_effect=KeyboardInterrupt):
         assert run(backup.parent, "backup", tmp_path / "backup").returncode == 130
     assert not (tmp_path / "backup").exists()
+
+
+def test_saved_tokens_move_with_a_backup_and_other_files_are_named(tmp_path):
+    old, new = tmp_path / "old", tmp_path / "new"
+    (old / "tokens").mkdir(parents=True)
+    (old / "tokens/shop").write_text("forge-token")
+    (tmp_path / "hook").write_text("a-webhook-secret")
+    source = f'name = "shop"\nprovider = "github"\ntoken = "file:{old}/tokens/shop"\nsecrets = ["file:{tmp_path}/hook"]'
+    (old / "postroom.toml").write_text(f"format = 2\n[[source]]\n{source}\n")
+    asyncio.run(connect(f"sqlite:///{old}/postroom.db").list_queues())
+    assert f"{tmp_path}/hook, which is not in the backup" in run(old, "backup", tmp_path / "backup").stderr
+    shutil.rmtree(old)
+    (tmp_path / "hook").unlink()
+    warnings = run(new, "restore", tmp_path / "backup").stderr
+    assert f"{tmp_path}/hook, which is missing" in warnings
+    assert "tokens/shop" not in warnings
+    assert f'"file:{new}/tokens/shop"' in (new / "postroom.toml").read_text()
+    assert (new / "tokens/shop").read_text() == "forge-token"

@@ -19,8 +19,10 @@ if TYPE_CHECKING:
     from postroom.core.settings import Settings
 
 
-SECRETS = "secrets"
-"""The folder with the files that `file:` references name."""
+SECRET_FOLDERS = ("secrets", "tokens")
+"""Where Postroom saves the files that `file:` references name."""
+ORIGIN = "data-folder"
+"""The entry of a backup that says where the data folder was."""
 REPLACE = click.option("--replace", is_flag=True, help="Overwrite existing data in the target.")
 
 
@@ -29,7 +31,8 @@ REPLACE = click.option("--replace", is_flag=True, help="Overwrite existing data 
 def backup(file: Path) -> None:
     """Write a consistent snapshot to a new FILE.
 
-    The backup holds the database, the settings and their secrets. Only you can read it. Daemons may keep running.
+    The backup holds the database, the settings, and the secrets and tokens that Postroom has saved. Other files that
+    the settings refer to are named. Only you can read the backup. Daemons may keep running.
     """
     from postroom.core.db.copy import open_side, write
     from postroom.core.db.release_0_1.backup import copy
@@ -43,14 +46,18 @@ def backup(file: Path) -> None:
         with open_side(settings.database_url, shared=True) as source, open_side(_to_url(file), shared=True) as target:
             counts = copy(source, target)
             target.connection.execute("create table files (name text, content text)")
-            secrets = [f"{SECRETS}/{each.name}" for each in (settings.data / SECRETS).glob("*")]
+            secrets = [f"{name}/{each.name}" for name in SECRET_FOLDERS for each in (settings.data / name).glob("*")]
             places = _list_files(settings, secrets)
             files = [(name, read_text(place)) for name, place in places.items() if place.is_file()]
-            write(target, "files", ["name", "content"], files)
+            write(target, "files", ["name", "content"], [*files, (ORIGIN, str(settings.data.absolute()))])
     except BaseException:
         file.unlink()
         raise
     _report(counts, str(file))
+    included = {place.resolve() for place in places.values()}
+    for path in _find_secret_files(settings.config):
+        if path.resolve() not in included:
+            output.warn(f"the settings refer to {path}, which is not in the backup")
 
 
 @click.command(cls=Command)
@@ -80,11 +87,18 @@ def restore(file: Path, replace: bool) -> None:
         note_restore(target)
     if damaged and settings.config.exists():
         set_aside(settings.config)
+    if ORIGIN in files and "postroom.toml" in files:
+        for name in SECRET_FOLDERS:
+            moved = f"file:{settings.data.absolute()}/{name}/"
+            files["postroom.toml"] = files["postroom.toml"].replace(f"file:{files[ORIGIN]}/{name}/", moved)
     for name, place in _list_files(settings, files).items():
         if name in files:
             write(place, files[name])
     set_database(settings.config, settings.database)
     _report(counts, settings.database_url)
+    for path in _find_secret_files(settings.config):
+        if not path.exists():
+            output.warn(f"the settings refer to {path}, which is missing")
 
 
 @click.command(cls=Command)
@@ -120,12 +134,22 @@ def _to_url(file: Path) -> str:
 
 
 def _list_files(settings: "Settings", candidates: Iterable[str]) -> dict[str, Path]:
-    """Return what a backup has besides the database, including the candidates that are in the secrets folder."""
+    """Return what a backup has besides the database, including the candidates that are in a folder of secrets."""
     from postroom.core.settings_loader import ADOPTED_RULES
 
-    secrets = [name for name in candidates if Path(name).parent == Path(SECRETS)]
+    secrets = [name for name in candidates if str(Path(name).parent) in SECRET_FOLDERS]
     names = ["programs.toml", ADMIN_TOKEN, ADOPTED_RULES, *secrets]
     return {"postroom.toml": settings.config, **{name: settings.data / name for name in names}}
+
+
+def _find_secret_files(config: Path) -> list[Path]:
+    """Return the files that the `file:` references of a settings file name."""
+    from postroom.core.settings_loader import read
+    from postroom.sandbox.environment import Secrets
+
+    secrets = Secrets()
+    secrets.learn(read(config))
+    return sorted(map(Path, secrets.files))
 
 
 def _report(counts: dict[str, int], place: str) -> None:
