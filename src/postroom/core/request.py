@@ -173,6 +173,8 @@ def _find_fix(status: int, path: str, refusal: PostroomError) -> str | None:
     token = "export POSTROOM_TOKEN=…  # from: postroom token create NAME"
     if status == 401:
         return token
+    if status == 403 and not refusal.hint and caller.is_agent():
+        return "ask your user to run this in a terminal of their own"
     return refusal.hint or {403: f"{token} --admin", 503: "postroom config  # names the database"}.get(status)
 
 

@@ -155,6 +155,16 @@ def test_an_address_without_a_copy_leads_nowhere_until_it_is_allowed(team):
     assert (team.start("ann", "--worktree", "--allow", "6379").folder / ".env").read_text() == settings
 
 
+def test_a_verdict_says_that_a_test_has_used_an_address_that_leads_nowhere(team):
+    (team.clone / ".env").write_text("CACHE_URL=redis://localhost:6379/2\n")
+    test = "import unittest\nclass Cache(unittest.TestCase):\n"
+    test += "    def test_cache(self): assert '6379' in open('.env').read(), open('.env').read()\n"
+    (team.clone / "test_cache.py").write_text(test)
+    sh(team.clone, COMMIT)
+    work = do_step(team.start("ann", "--worktree"), team.create("Add a tax"), feature("tax"))
+    assert any("so it leads nowhere" in warning for warning in work["warnings"])
+
+
 def test_a_database_in_use_is_dumped_or_else_empty(original, tmp_path, monkeypatch):
     database = Database(server=original.server, template="", source=original.name)
     ledger = Ledger(tmp_path, "ann")

@@ -31,7 +31,7 @@ def test_an_agent_has_an_ordinary_token_and_may_have_a_name_that_the_admin_has_u
 
     del team.variables["POSTROOM_TOKEN"]
     ann = team.start("ann", check=None)
-    assert "only admins may do this" in ann.attempt("postroom token create mine").text
+    assert "only admins may do this\n  fix: ask your user" in ann.attempt("postroom token create mine").text
     assert "only admins may do this" in ann.attempt("env -u POSTROOM_TOKEN postroom token create mine").text
     assert "belongs to another token" in ann.attempt("POSTROOM_AGENT=postroom postroom inbox").text
     assert ann.await_mail() == ["Amounts are in cents"]

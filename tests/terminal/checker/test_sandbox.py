@@ -85,6 +85,7 @@ def test_a_local_service_is_named_at_the_start_and_opened_only_on_request(team, 
     ann = team.start("ann", "--worktree")
     [notice] = ann.await_mail()
     assert f"start again with --allow {port}" in notice
+    assert "If that is PostgreSQL, let the project take its address from the environment" in notice
     work = do_step(ann, team.create("Add a tax"), feature("tax"))
     assert work["verdict"] == "old_failures"
     assert any(f"--allow {port}" in warning for warning in work["warnings"])
@@ -143,6 +144,17 @@ def test_a_hidden_cache_is_named_and_a_package_cache_is_there_but_read_only(team
     assert f"start again with --allow {home}/.cache/models" in notice
     bob = team.start("bob", "--worktree", "--allow", "~/.cache/models", check=check)
     assert do_step(bob, team.create("Add a tax"), feature("tax"))["verdict"] == "passed"
+
+
+def test_a_verdict_names_the_hidden_file_behind_an_old_failure(team):
+    (team.data.parent / "rates.csv").touch()
+    test = "import os, unittest\nclass Rates(unittest.TestCase):\n"
+    test += "    def test_rates(self): open(os.path.expanduser('~/rates.csv')).close()\n"
+    (team.clone / "test_rates.py").write_text(test)
+    sh(team.clone, COMMIT)
+    work = do_step(team.start("ann", "--worktree"), team.create("Add a tax"), feature("tax"))
+    assert work["verdict"] == "old_failures"
+    assert any("rates.csv is hidden" in warning for warning in work["warnings"])
 
 
 def test_an_environment_outside_of_the_clone_imports_the_agents_code(team):

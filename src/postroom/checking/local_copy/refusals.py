@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from postroom.checking.local_copy.databases.addresses import NOT_SHARED, NOWHERE_HOST, NOWHERE_PORT
 from postroom.checking.local_copy.databases.copies import CheckDatabases
 from postroom.core.listing import some_of
 from postroom.sandbox import browser_hosts
@@ -23,6 +24,8 @@ NEEDS_DOCKER = (
     "To run them without the sandbox, start again with --no-sandbox"
 )
 PROBE_TIMEOUT_S = 1
+_TO_GET_A_COPY = "let the project take its address from the environment or from .env"
+_NOWHERE = re.compile(rf"{NOT_SHARED}|{re.escape(NOWHERE_HOST)}(?::|\W+port ){NOWHERE_PORT}\b(?!\.\d)")
 _DOCKER = re.compile(r"(?i)docker\.sock|docker daemon|docker environment|DockerException|container runtime strategy")
 _GPU = re.compile(r"(?i)no CUDA|CUDA (is )?(not |un)available|NVIDIA driver")
 _FILE_ERROR = re.compile(
@@ -40,7 +43,7 @@ def describe_services(
     if databases.refused:
         sentences.append(
             f"The sandbox has refused your database {some_of(sorted(databases.refused))}. "
-            "To get a copy instead, let the project take its address from the environment or from .env"
+            f"To get a copy instead, {_TO_GET_A_COPY}"
         )
     closed = ClosedPorts([*sandbox.allowances.ports, *(port for port in sandbox.services if isinstance(port, int))])
     closed.read(output)
@@ -49,7 +52,13 @@ def describe_services(
     if ports := sorted(filter(_is_listening, closed.ports)):
         sentences.append(
             f"The sandbox has refused the service on port {some_of(list(map(str, ports)))} of this machine. "
-            f"To let the tests use it, with its data, start again with {option_to_allow(ports)}"
+            f"If that is PostgreSQL, {_TO_GET_A_COPY}, so that each agent and check gets a copy of the database. "
+            f"To let the agents' code change the service's own data, start again with {option_to_allow(ports)}"
+        )
+    if _NOWHERE.search(output):
+        sentences.append(
+            "The tests have used the address of a database that Postroom cannot copy, so it leads nowhere. "
+            "The launch has named the --allow that shares that database"
         )
     hosts, _ = browser_hosts.set_apart(sorted(sandbox.contacts.all_refused))
     if hosts:
@@ -76,7 +85,8 @@ def describe_files(sandbox: "LocalSandbox", output: str) -> list[str]:
     if not paths:
         return []
     names = some_of(list(map(str, paths)))
-    return [f"In the sandbox, {names} is hidden or read-only. To share it, start again with {option_to_allow(paths)}"]
+    remedy = f"To let the agents' code read and change it, start again with {option_to_allow(paths)}"
+    return [f"In the sandbox, {names} is hidden or read-only. {remedy}"]
 
 
 def _list_refused_paths(sandbox: "LocalSandbox", output: str) -> Iterator[Path]:

@@ -85,6 +85,7 @@ class CheckRunner:
         )
         self._longest_pass_s = 0.0
         self._last_pass: _Run | None = None
+        self._refused_at_start: list[str] = []
         self._step = ""
         self._tree = Tree.CHANGE
         if launch.root == launch.confinement.clone:  # its agent is about to change it
@@ -201,6 +202,10 @@ class CheckRunner:
         if _count_shortfall(result):
             has_failures = result.outcome is not Outcome.PASSED
             refusals = copy.list_refusals(verifier, has_failures=has_failures, is_users=submission.is_users)
+        if submission.is_users:
+            self._refused_at_start = refusals
+        elif result.outcome is Outcome.OLD_FAILURES:  # only the user's own run may name a hidden file
+            refusals = list(dict.fromkeys([*refusals, *self._refused_at_start]))
         contacts = verifier.shell.isolation.contacts
         return _Run(
             key=submission.key,

@@ -16,7 +16,7 @@ from postroom.sandbox import bubblewrap
 _FOLDER = "without-sandbox"
 _NEEDS_DOCKER = "the tests need Docker, through which they would have all your rights"
 _MEANING = (
-    "Without it, code that an agent writes runs with your rights, and its program does not ask you first. "
+    "Outside the sandbox, code that an agent writes runs with your rights, and its program does not ask you first. "
     "That code can read your keys, change your files, and reach your services."
 )
 _QUESTION = "Run this clone's checks without the sandbox?"

@@ -11,8 +11,8 @@ from postroom.core.hosts import Host
 NOT_SHARED = "not_shared_by_postroom"
 """The database of an address that leads nowhere."""
 POSTGRESQL_PORT = 5432
-_NOWHERE_HOST = "127.0.0.1"
-_NOWHERE_PORT = "1"
+NOWHERE_HOST = "127.0.0.1"
+NOWHERE_PORT = "1"
 _POSTGRESQL = r"postg|psql|pgsql|ecto|timescale"
 _OTHER_PORTS = {
     "mysql": 3306,
@@ -99,7 +99,7 @@ def _read_url(setting: Setting, settings: Sequence[Setting]) -> Address | None:
         may_be_postgresql=not other_port,
         database=values["database"] or server.user,
         around=(before, setting.value[end:]),
-        nowhere={setting: f"{url['scheme']}{NOT_SHARED}@{_NOWHERE_HOST}:{_NOWHERE_PORT}/{database}"},
+        nowhere={setting: f"{url['scheme']}{NOT_SHARED}@{NOWHERE_HOST}:{NOWHERE_PORT}/{database}"},
     )
 
 
@@ -121,9 +121,9 @@ def _read_pairs(setting: Setting, settings: Sequence[Setting]) -> Address | None
     values = {"host": host, "port": port or read("port"), "password": read("password", "pwd")}
     values["user"] = read("user", "username", "user id", "uid")
     other_port = _find_other_port(setting.value.partition("=")[0])
-    nowhere = f"Server={_NOWHERE_HOST},{_NOWHERE_PORT};Database={NOT_SHARED}"
+    nowhere = f"Server={NOWHERE_HOST},{NOWHERE_PORT};Database={NOT_SHARED}"
     if is_libpq:
-        nowhere = f"host={_NOWHERE_HOST} port={_NOWHERE_PORT} dbname={NOT_SHARED}"
+        nowhere = f"host={NOWHERE_HOST} port={NOWHERE_PORT} dbname={NOT_SHARED}"
     return Address(
         setting=setting,
         server=_build_server(values, other_port, settings),
@@ -144,7 +144,7 @@ def _read_go_mysql(setting: Setting) -> Address | None:
         may_be_postgresql=False,
         database=dsn["database"],
         around=(setting.value[: dsn.start("database")], setting.value[dsn.end("database") :]),
-        nowhere={setting: f"tcp({_NOWHERE_HOST}:{_NOWHERE_PORT})/{NOT_SHARED}"},
+        nowhere={setting: f"tcp({NOWHERE_HOST}:{NOWHERE_PORT})/{NOT_SHARED}"},
     )
 
 
@@ -172,7 +172,7 @@ def _read_name(setting: Setting, settings: Sequence[Setting]) -> Address | None:
     if "sqlite" in kind or not has_server:
         return None
     nowhere = {setting: NOT_SHARED}
-    for part, value in ((parts["host"], _NOWHERE_HOST), (parts["port"], _NOWHERE_PORT)):
+    for part, value in ((parts["host"], NOWHERE_HOST), (parts["port"], NOWHERE_PORT)):
         if part:
             nowhere[part] = value
     return Address(

@@ -95,6 +95,7 @@ def provide_copy(ledger: Ledger, database: Database, name: str) -> str:
     """Copy a database unless that was done before. Return how it was done now, or else "". Raise OSError."""
     entry = Entry(database.server, name)
     with open_session(database.server) as session:
+        session.lock(name)
         if ledger.read().get(entry) is False:  # a process was killed while it made the copy
             ledger.drop(session, entry)
         if session.exists(name):

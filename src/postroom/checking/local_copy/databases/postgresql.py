@@ -56,6 +56,10 @@ class Session:
     def exists(self, name: str) -> bool:
         return bool(self.find_id(name))
 
+    def lock(self, name: str) -> None:
+        """Wait for others who make this database. The server finishes a statement even if its client was killed."""
+        self._ask("select pg_advisory_lock(hashtext(%s))", f"postroom {name}")
+
     def find_obstacle(self, name: str) -> str:
         """Return why a database cannot be copied, or else ""."""
         if not self._ask("select rolcreatedb or rolsuper from pg_roles where rolname = current_user"):
