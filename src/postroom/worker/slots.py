@@ -90,9 +90,10 @@ class Slots:
         """Queue claimed todos for the next free slots."""
         leases = self.leases.add(todos, is_counted=not is_prefetch)
         self.ready += leases
+        repeated = [lease for lease in leases if lease.todo["attempts"]]
         if self.is_stopping or self.alone:
             self._release(leases)
-        elif suspect := next((lease for lease in leases if lease.is_last_attempt and lease.is_suspect), None):
+        elif suspect := next((lease for lease in repeated if lease.is_last_attempt and lease.is_suspect), None):
             logger.info("todo %s runs alone, since a worker has died with it", suspect.outcome["id"])
             self._alone = suspect
             self._release([lease for lease in self.ready if lease is not suspect])

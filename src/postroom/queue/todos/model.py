@@ -290,7 +290,7 @@ class Todo:
             "after": render(list(self.after)) if self.after else [],
             "merge_command": self.merge_command,
             "warnings": list(self.warnings),
-            "check": render(self.check),
+            "check": render(self.check) if self.check else None,
             "plan_title": self.plan_title,
         }
 
