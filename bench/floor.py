@@ -58,7 +58,7 @@ class Floor(System):
 
     async def drain(self, jobs: Jobs) -> None:
         async def work(cursor: Any) -> None:
-            lease = {"place": 1, "owner": "bench", "lease_id": new_id("ls"), "lease_s": 60}
+            lease = {"place": 1, "owner": "bench", "lease_id": new_id("ls"), "lease_s": 60, "prefetch": False}
             wanted = {"owners": ["bench"], "alone": True, "queues": ["q"], "trusted_only": False, "limit": BATCH}
             guards = {"has_verdict": False, "allows_all": True, "allowed": []}
             while claimed := await self.run(cursor, "claim", rows=[lease], **wanted):

@@ -20,7 +20,7 @@ CALLS = benchmark.size(200, smoke=1)
 RUNNERS = {
     "plain": {"sandbox": True},
     "skills": {"sandbox": True, "personal_files": True},
-    "direct": {"arguments": ["-c", "direct"]},
+    "direct": {"sandbox": False, "arguments": ["-c", "direct"]},
     "bridged": {"sandbox": True, "mcp_servers": ["wiki"]},
 }
 AGENT = f"""#!{sys.executable}

@@ -60,9 +60,10 @@ async def test_agents_that_start_at_once_get_different_names(anna: Client) -> No
 
 
 async def test_a_name_is_its_tokens_but_mail_alone_takes_none(anna: Client) -> None:
-    await anna.request("POST", "/v1/messages", {"recipient": "carl", "body": "Welcome"})
     token = (await anna.request("POST", "/v1/tokens", {"name": "team"}))["token"]
     carl = {"authorization": f"Bearer {token}", "postroom-agent": "carl"}
+    welcome = {"recipient": "carl", "body": "Welcome"}
+    await anna.http.post("/v1/messages", json=welcome, headers=carl | {"postroom-agent": "dora"})
     answer = (await anna.http.get("/v1/inbox", headers=carl)).json()
     assert [message["body"] for message in answer["messages"]] == ["Welcome"]
     for name in ("anna", "admin", "postroom"):

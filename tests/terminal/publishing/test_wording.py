@@ -9,6 +9,7 @@ from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.reporting.summary import list_lines
 from postroom.core.markup import MAX_BODY
 from postroom.core.work import Work
+from postroom.forges import remotes
 from postroom.forges.description import END, START
 from postroom.forges.model import Location
 from postroom.terminal.publishing import hosting
@@ -98,7 +99,7 @@ def test_a_source_names_the_forge_of_an_ssh_alias_and_gives_its_token_only_to_th
     (tmp_path / "token").write_text("abc")
     source = {"provider": "gitea", "url": "http://127.0.0.1:1/", "repositories": ["Me/shop"]}
     sources = [source | {"token": f"file:{tmp_path}/token"}]
-    location = hosting.find_location("work:me/shop.git", sources)
+    location = remotes.find_location("work:me/shop.git", sources)
     assert location == Location(kind="gitea", url="http://127.0.0.1:1", repository="me/shop")
-    assert hosting.find_token(location, sources) == "abc"
-    assert hosting.find_token(location.model_copy(update={"url": "http://127.0.0.1:2"}), sources) == ""
+    assert remotes.find_token(location, sources) == "abc"
+    assert remotes.find_token(location.model_copy(update={"url": "http://127.0.0.1:2"}), sources) == ""

@@ -48,6 +48,7 @@ async def test_the_next_program_goes_on_from_the_saved_work_and_the_first_return
     assert git(rig.shop, "show", f"{run.branch}:cart").split() == ["plums", "pears"]
     assert all(part in rig.prompts[1] for part in ("# Fix it", "Plums are in.", "interrupted in the middle"))
     assert (rig.folder / "setups").read_text() == "once\n"
+    await until(lambda: "waits for other work" not in rig.runners.list_runners()[0].state)
     [view] = await views(rig)
     assert (view["status"], view["pause"], await rig.problems()) == ("idle", None, [])
     assert "(using codex); claude is paused until" in view["state"]
