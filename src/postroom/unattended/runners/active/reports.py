@@ -153,13 +153,14 @@ class Reports:
         observed = {"summary": report.note, "branch": branch, "session": report.session}
         if run.taken_by and (await self.todos.get(_agent(run), run.todo_id)).kind == TAKE:
             observed["commit_message"] = report.note  # otherwise the commit has an agent's work too
+        result = observed if report.outcome == "done" else None
         return Outcome(
             id=run.todo_id,
             lease_id=run.lease_id,
             outcome=report.outcome,
             note=report.note,
             retry=report.retry,
-            result=accepted.result if accepted and accepted.result is not None else observed,
+            result=accepted.result if accepted and accepted.result is not None else result,
             delay_s=accepted.delay_s if accepted else None,
         )
 
