@@ -14,6 +14,8 @@ import pytest
 from conftest import Post
 from postroom.client import Client
 from postroom.errors import Conflict, NotFound
+from postroom.mail.messages.model import NewMessage
+from postroom.mail.messages.store import MessageStore
 
 CLAUDE, CODEX, OTHER = (f"pid:elsewhere:{pid}:1" for pid in (1, 2, 3))
 ENDED = f"pid:{os.uname().nodename}:1:0"
@@ -62,6 +64,7 @@ async def test_agents_that_start_at_once_get_different_names(anna: Client) -> No
 async def test_a_name_is_its_tokens_but_mail_alone_takes_none(anna: Client) -> None:
     token = (await anna.request("POST", "/v1/tokens", {"name": "team"}))["token"]
     carl = {"authorization": f"Bearer {token}", "postroom-agent": "carl"}
+    await anna.inbox()
     welcome = {"recipient": "carl", "body": "Welcome"}
     await anna.http.post("/v1/messages", json=welcome, headers=carl | {"postroom-agent": "dora"})
     answer = (await anna.http.get("/v1/inbox", headers=carl)).json()
@@ -70,6 +73,13 @@ async def test_a_name_is_its_tokens_but_mail_alone_takes_none(anna: Client) -> N
         answer = await anna.http.get("/v1/inbox", headers=carl | {"postroom-agent": name})
         assert (name, answer.status_code) == (name, 403)
     assert await name_of(anna, CLAUDE, folder="/home/me/team") == "team-2"
+
+
+async def test_a_token_can_take_the_name_for_which_a_todo_waits(post: Post, anna: Client) -> None:
+    await MessageStore(post.app.state.services.agents.store.db).send(NewMessage(recipient="carl", body="A todo is for you"))
+    token = (await anna.request("POST", "/v1/tokens", {"name": "team"}))["token"]
+    answer = await anna.http.get("/v1/inbox", headers={"authorization": f"Bearer {token}", "postroom-agent": "carl"})
+    assert [message["body"] for message in answer.json()["messages"]] == ["A todo is for you"]
 
 
 async def test_a_session_gets_its_mail_under_its_name(anna: Client) -> None:

@@ -42,12 +42,14 @@ select cast(:name as text) where :name in ('admin', 'postroom');
 
 -- name: mail_from_others
 -- The two parts are the mail that waits and the mail that has arrived. Each has an index.
+-- Postroom's own notices do not count, or no token could take the name for which a todo already waits.
 select 1 from messages
 where id in (
   select message_id from deliveries where agent = :name and due_at is not null
   union all
   select message_id from deliveries where agent = :name and inbox_seq is not null
-) and body <> '' and not exists (select 1 from agents where name = created_by and token = :token)
+) and body <> '' and created_by <> 'postroom'
+  and not exists (select 1 from agents where name = created_by and token = :token)
 limit 1;
 
 -- fragment: has_same_owner
