@@ -15,7 +15,7 @@ NESTED_NOTE = (
     "The [Python reference](python.md#types) explains the fields of todos, plans and messages.\n"
 )
 INTERNAL_NOTE = (
-    "Only Postroom's own checkers and supervisors call these routes, and any release may change them. "
+    "Only Postroom's own commands, checkers and supervisors call these routes, and any release may change them. "
     "They require the daemon's version in the header `Postroom-Version`, and otherwise answer 409. "
     "`/openapi.json` marks them with `x-internal`.\n"
 )

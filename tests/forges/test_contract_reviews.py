@@ -5,8 +5,8 @@ import re
 import pytest
 
 from postroom.core.markup import with_marker
+from postroom.forges.feedback import is_own
 from postroom.forges.model import NewLineComment, NewReview
-from postroom.sources.issues import is_own
 
 UNCHANGED = NewLineComment(path="cart.py", line=2, old_path="cart.py", old_line=1, body="Unchanged")
 ADDED = NewLineComment(path="cart.py", line=1, old_path="cart.py", old_line=None, body="Added")

@@ -11,9 +11,9 @@ from patience import PATIENCE_S
 from postroom.core import markup
 from postroom.forges import errors
 from postroom.forges.accounts import handle, jira_account
+from postroom.forges.feedback import is_own
 from postroom.forges.jira.client import Jira
 from postroom.forges.model import Blocker
-from postroom.sources.issues import is_own
 from postroom.sources.mentions import NAME
 from postroom.sources.model import Provenance
 from postroom.sources.trust import TrustPolicy

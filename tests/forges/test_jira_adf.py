@@ -4,9 +4,9 @@ import json
 
 import pytest
 
+from postroom.forges.hidden import remove_comments
 from postroom.forges.jira.from_adf import to_markdown
 from postroom.forges.jira.to_adf import to_adf
-from postroom.sources.hidden import remove_comments
 
 
 def node(kind, *content, **attrs):

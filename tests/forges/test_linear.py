@@ -9,8 +9,8 @@ import pytest
 from forges.support import brief
 from patience import PATIENCE_S
 from postroom.forges import errors
+from postroom.forges.feedback import is_own
 from postroom.forges.model import Blocker
-from postroom.sources.issues import is_own
 from postroom.sources.providers.linear import read
 from postroom.sources.providers.provider import OWN_REPLY
 from standins.forges.web import Reply, serve

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from postroom.sources.hidden import MAX_PARSED, remove_comments
+from postroom.forges.hidden import MAX_PARSED, remove_comments
 from postroom.sources.settings import Source
 from postroom.sources.signatures import WebhookRequest
 from sources.events import FORK, LABELED, SHOP, by, event

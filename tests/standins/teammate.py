@@ -10,14 +10,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-PLAN = {
-    "title": "Gift cards",
-    "steps": [
-        {"ref": "cards", "title": "Store gift cards", "assignee": "ann"},
-        {"ref": "pay", "title": "Pay with a card", "assignee": "bob"},
-        {"ref": "merge", "title": "Merge and test", "assignee": "lead", "after": ["cards", "pay"]},
-    ],
-}
+STEPS = {"Store gift cards": "ann", "Pay with a card": "bob"}
 MODULE = "def amount():\n    return 1\n"
 TEST = "import {name}\n\n\ndef test_{name}():\n    assert {name}.amount() == 1\n"
 
@@ -28,9 +21,11 @@ def run(command, stdin=""):
 
 def do_step(id):
     todo = json.loads(run(f"postroom todo claim {id} --json"))
-    if todo["after"]:
-        run(todo["merge_command"])
-    else:
+    if "given you this task" in str(todo["payload"]) and not todo["after"]:
+        for title, assignee in STEPS.items():
+            run(f"postroom todo create {todo['queue']} '{title}' --for {assignee} --plan {id}")
+        return
+    if not todo["after"]:
         name = todo["title"].split()[-1]
         Path(f"{name}.py").write_text(MODULE)
         Path(f"test_{name}.py").write_text(TEST.format(name=name))
@@ -39,9 +34,7 @@ def do_step(id):
 
 
 def react(prompt):
-    if task := re.search(r"the team's queue is (\S+)\..*given you this task", prompt):
-        run(f"postroom todo import - --queue {task[1]} --notify", json.dumps(PLAN))
-    elif notice := re.search(r"(td_[\w-]+).*claim", prompt, re.DOTALL):
+    if notice := re.search(r"(td_[\w-]+).*claim", prompt, re.DOTALL):
         do_step(notice[1])
 
 

@@ -24,26 +24,24 @@ SHOP = {".gitignore": "__pycache__\n", "cart.py": "EXTRAS = []\n", "test_cart.py
 TEST = (
     "import cart, unittest\nclass Test(unittest.TestCase):\n    def test_{0}(self): self.assertIn('{0}', cart.EXTRAS)\n"
 )
-STEPS = [
-    {"ref": "fee", "title": "fee", "assignee": "ann"},
-    {"ref": "tax", "title": "tax", "assignee": "bob"},
-    {"ref": "merge", "title": "merge", "assignee": "lead", "after": ["fee", "tax"]},
-]
+STEPS = [{"ref": "fee", "title": "fee", "assignee": "ann"}, {"ref": "tax", "title": "tax", "assignee": "bob"}]
 
 
 def work(todo):
     """Both workers change the same line. The first attempt at the fee lasts until the crash."""
     name = todo["title"]
-    if name == "merge":
-        resolve = "echo \"EXTRAS = ['fee', 'tax']\" > cart.py; git commit -qam Merge"
-        return [("shell", f"{todo['merge_command']}; {resolve}"), ("complete", {"result": "Adds a fee and a tax."})]
+    if todo.get("after"):
+        resolve = "echo \"EXTRAS = ['fee', 'tax']\" > cart.py"
+        return [("shell", resolve), ("complete", {"result": "Adds a fee and a tax."})]
+    if name not in ("fee", "tax"):
+        return [("create_for", {"queue": "team-shop", "plan": todo["id"], "steps": STEPS})]
     edit = f"echo \"EXTRAS = ['{name}']\" > cart.py; printf %s {shlex.quote(TEST.format(name))} > test_{name}.py"
     if name == "fee" and "attempts" not in todo:
         return [("shell", f"{edit}; touch ~/half-done; sleep 600")] + [("shell", "sleep 5")] * 100
     commit = "git add .; git commit -qm Work"
     complete = ("complete", {"result": f"Adds a {name}."})
-    if name == "fee":  # it hands over the files from before the crash, and commits them only afterwards
-        return [complete, ("shell", commit)]
+    if name == "fee":  # it hands over the uncommitted files from before the crash
+        return [complete]
     return [("shell", f"{edit}; {commit}"), complete]
 
 
@@ -84,7 +82,6 @@ def desk(tmp_path, gitea, members):
 
 def test_a_team_survives_a_crash_and_its_plan_becomes_a_pull_request(desk, gitea, members):
     lead, ann, bob = members
-    lead.steps = [("create_for", {"queue": "team-shop", "title": "Fee and tax", "steps": STEPS, "notify": True})]
 
     output = desk.home.run(shlex.join(["postroom", "team", "start", *START, TASK]))
     assert "ann waits for you in its pane" in output
@@ -102,9 +99,10 @@ def test_a_team_survives_a_crash_and_its_plan_becomes_a_pull_request(desk, gitea
     for member in members:
         first_message = re.search(r"msg_[\w-]+", "".join(member.heard))[0]
         assert first_message in str(member.asked[-1]), member.program
-    assert sum(TASK in news for news in lead.heard) == 1
+    assert read_plan(desk)["task"] == TASK
     assert "has lost its worker" not in str(lead.heard)
 
+    assert re.search(r"Spent: .*lead \d+ s, [\d,]+ tokens", desk.home.run("postroom plan show"))
     desk.home.run("postroom plan publish")
     [pull] = gitea.pulls()
     assert "Adds a fee and a tax." in pull.body

@@ -1,12 +1,13 @@
 """`postroom plan`, and the commands that it shares with `postroom todo`."""
 
+import re
 import sys
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
-from postroom.cli import output
-from postroom.cli.command import QUEUE, Group, Id, remember
+from postroom.cli import output, plan_details
+from postroom.cli.command import QUEUE, Group, Id, WrongUsage, remember
 from postroom.cli.output import Column, age, short
 from postroom.cli.tree import draw_tree
 from postroom.core import caller
@@ -16,15 +17,12 @@ from postroom.core.text import printable
 from postroom.errors import Forbidden, Invalid, NotFound, TooLarge
 from postroom.queue.plans.plan_file import MAX_BYTES, parse, show_state
 
-if TYPE_CHECKING:
-    from postroom.terminal.publishing.publisher import Publication
-
 Plan = dict[str, Any]
 
 
 @click.group(cls=Group)
 def plan() -> None:
-    """Import, watch, publish and cancel plans: todos that wait for each other."""
+    """Import, watch, publish, revise and cancel plans: todos that wait for each other."""
 
 
 def _progress(plan: Plan) -> str:
@@ -84,38 +82,57 @@ def list_plans(**wanted: Any) -> None:
 
 @plan.command()
 @click.argument("id", type=Id("plan"), required=False)
-def show(id: str | None) -> None:
+@click.option("--diff", is_flag=True, help="Print the diff of the plan's result instead.")
+def show(id: str | None, diff: bool) -> None:
     """Show a plan as a tree, by default the newest. A todo's id shows the graph that it belongs to."""
-    show_graph(_find_newest() if id is None else id)
+    id = _find_newest() if id is None else id
+    if not diff:
+        show_graph(id)
+        return
+    patch = plan_details.read_diff(call("GET", f"/v1/plans/{id}"))
+    output.answer({"diff": patch}, printable(patch) if sys.stdout.isatty() else patch)
 
 
 @plan.command()
 @click.argument("id", type=Id("plan"), required=False)
 @click.option("--draft", is_flag=True, help="Open a draft. This is required if the plan's result is not tested.")
-def publish(id: str | None, draft: bool) -> None:
+@click.option("--follow", is_flag=True, help="Wait for the plan, and have it revised until its pull request has ended.")
+@click.option("--dry-run", is_flag=True, help="Show the commits, the target and the description, and push nothing.")
+@click.option("-y", "--yes", is_flag=True, help="Also push commits that no step of the plan has made.")
+def publish(id: str | None, draft: bool, follow: bool, dry_run: bool, yes: bool) -> None:
     """Push a plan's tested commit to a branch of its own, and open or update its pull request.
 
     By default, this is the newest plan of this clone.
     """
+    _require_person("publishes")
+    if follow and dry_run:
+        raise WrongUsage("give only one of --follow and --dry-run")
+    from postroom.cli.plan_publishing import publish_plan  # slow to load
+
+    publish_plan(id, draft=draft, dry_run=dry_run, follow=follow, yes=yes)
+
+
+@plan.command()
+@click.argument("id", required=False)
+@click.argument("text", required=False)
+def revise(id: str | None, text: str | None) -> None:
+    """Reopen a plan with a step for its lead, by default the newest plan of this clone.
+
+    The step has your TEXT and, from the pull request, new comments, failed CI, other people's commits and any conflict.
+    """
+    _require_person("revises")
+    if id and text is None and not re.fullmatch(r"(pl_|td_)?[0-9a-f-]{6,}|@last", id):
+        id, text = None, id
+    from postroom.cli.plan_publishing import revise_plan  # slow to load
+
+    revised = revise_plan(id and Id("plan").convert(id, None, None), (text or "").strip())
+    _show(revised)
+    output.next_steps(f"postroom plan publish {short(revised['id'])} --follow")
+
+
+def _require_person(verb: str) -> None:
     if caller.is_agent():
-        raise Forbidden("only a person publishes a plan", hint="ask your user to run this in a terminal of their own")
-    from dataclasses import asdict
-
-    from postroom.cli.settings import has_settings, load_settings
-    from postroom.core.console import say
-    from postroom.terminal.checker.launch import require_repository
-    from postroom.terminal.publishing import publisher
-    from postroom.terminal.publishing.finished_plan import read_plan
-
-    git = require_repository("publishing")
-    finished = read_plan(git, id)
-    settings = load_settings({}) if has_settings() else None
-    publication = publisher.publish(git, finished, settings, draft=draft, say=lambda text: say(printable(text)))
-    output.answer(asdict(publication), _describe_publication(publication, finished.title))
-    if publication.outcome == "merged":
-        output.next_steps("postroom team clean")
-    elif publication.outcome != "pushed":
-        output.next_steps("postroom team clean  # after the merge")
+        raise Forbidden(f"only a person {verb} a plan", hint="ask your user to run this in a terminal of their own")
 
 
 @plan.command()
@@ -151,24 +168,10 @@ def _choose_next_command(plan: Plan) -> str | None:
     if not results:
         return None
     command = f"postroom plan publish {short(plan['id'])}"
+    pull = plan.get("pull_request")
+    if pull and any(result["step"] == pull["step"] for result in results):
+        return f"{command} --follow" if pull["state"] == "open" else None
     return command if any(result.get("is_commit_tested") for result in results) else f"{command} --draft"
-
-
-def _describe_publication(publication: "Publication", title: str) -> str:
-    subject = f'"{title}" at {publication.commit[:7]}'
-    if publication.outcome == "merged":
-        lines = [f"Nothing to publish: {publication.base} has the work of {subject}.", publication.url or ""]
-    elif publication.outcome == "pushed":
-        lines = [f"Pushed {subject} to {publication.branch}."]
-        if publication.url:
-            lines.append(f"Open its pull request: {publication.url}")
-        lines.append(f"Its description is in {publication.description_file}")
-    else:
-        lines = [
-            f"Published {subject} on {publication.branch}, for {publication.base}.",
-            f"{publication.outcome.capitalize()} {publication.url}",
-        ]
-    return "\n".join(output.clean(line) for line in [*lines, *publication.notes] if line)
 
 
 def _find_newest() -> str:
@@ -205,10 +208,17 @@ def _show(plan: Plan, preface: str = "") -> None:
         remember(plan["id"])
     state = show_state(plan["state"], plan["counts"])
     head = f"{short(plan['id'])} {state}, {_progress(plan)} done: {output.clean(plan['title'])}"
-    lines = [f"{preface}{click.style(head, bold=True)}", draw_tree(plan["steps"])]
+    lines = [f"{preface}{click.style(head, bold=True)}"]
+    if plan.get("task") and plan["task"] != plan["title"]:
+        lines += [f"  {line}" for line in printable(plan["task"]).splitlines()]
+    lines.append(draw_tree(plan["steps"]))
+    if plan.get("spans"):
+        lines.append(output.clean(plan_details.describe_spending(plan)))
     lines += [output.clean(f"⚠️ {warning}") for warning in _list_warnings(plan)]
     for result in plan.get("results", ()):
         lines.append(click.style(output.clean(result["text"]), fg="green" if result["is_green"] else "yellow"))
+    if plan.get("pull_request"):
+        lines.append(output.clean(plan_details.describe_pull_request(plan)))
     output.answer(plan, "\n".join(lines))
     if held := _find_held(plan):
         cause = next(id for id, standing in held["waits_for"].items() if standing == "failed")

@@ -10,7 +10,7 @@ from dataclasses import asdict
 import click
 
 from postroom.cli import background, output
-from postroom.cli.command import Command, Duration, Group, WrongUsage
+from postroom.cli.command import Command, Duration, Group, Id, WrongUsage, remember
 from postroom.cli.team_options import GivenOptions, choose_options, refuse_what_cannot_work
 from postroom.core.address import find_daemon
 from postroom.core.console import say, warn
@@ -22,12 +22,13 @@ from postroom.terminal.launching import consent
 from postroom.terminal.launching.agent import find_setup_name, uses_local_daemon
 from postroom.terminal.team.record import Team, TeamOptions, find_team, lock_team
 from postroom.terminal.team.registration import NAMES, ask_daemon, register
-from postroom.terminal.team.start import StartReport, TeamStart, add_task, list_run_arguments
+from postroom.terminal.team.start import StartReport, TeamStart, list_run_arguments
 from postroom.terminal.team.stop import stop_team
+from postroom.terminal.team.tasks import GivenTask, choose_start_on, give_task
 from postroom.terminal.team.window import Window, has_tmux
+from postroom.terminal.worktrees.plan_start import ChosenStart, choose_start
 
 MAX_TASK_BYTES = 60_000
-"""A message may have 64 KiB, and the lead gets a few sentences with the task."""
 
 
 @click.group(cls=Group)
@@ -46,6 +47,10 @@ class _StartCommand(Command):
 
 @team.command(cls=_StartCommand)
 @click.argument("task", required=False)
+@click.option(
+    "--base", metavar="BRANCH", help="Begin the task at this branch, and propose it for that. Default: yours."
+)
+@click.option("--on", type=Id("plan"), metavar="PLAN", help="Begin the task at the result of this plan.")
 @click.option("--check", metavar="COMMAND", help="Complete a step only if this test command shows no new failure.")
 @click.option("--check-timeout", type=Duration(), help="Time limit for one run of the check, such as 90m.")
 @click.option("--lead", metavar="COMMAND", help="The lead's agent program, with its options.")
@@ -85,6 +90,8 @@ class _StartCommand(Command):
 )
 def start(
     task: str | None,
+    base: str | None,
+    on: str | None,
     check: str | None,
     check_timeout: float | None,
     lead: str | None,
@@ -98,10 +105,15 @@ def start(
 ) -> None:
     """Open a tmux window with a lead and its workers, each in a worktree, and give the lead the TASK.
 
-    If you call it again, it restarts each missing agent with the remembered options and its earlier conversation.
+    Each task is a plan with its own branch. If you call the command again, it restarts each missing agent with the
+    remembered options and its earlier conversation.
     """
     clone = require_repository("a team")
     _refuse_wrong_task(task)
+    if base and on:
+        raise WrongUsage("give only one of --base and --on")
+    if (base or on) and task is None:
+        raise WrongUsage(f"{'--base' if base else '--on'} needs a task")
     if not find_daemon().url.startswith("unix:"):
         raise Invalid("only a daemon on this machine can write to a team's panes", hint="unset POSTROOM_URL")
     if check_timeout == 0:
@@ -129,22 +141,29 @@ def start(
     if uses_local_daemon() and (daemon_report := background.start()):
         say(daemon_report)
     require_same_daemon()
+    chosen = None
+    if task is not None:
+        chosen = choose_start_on(clone, on) if on else choose_start(clone, base)
 
     with lock_team(clone.main_folder) as record:
         record = record or Team(clone=str(clone.main_folder), options=options)
         window = Window.find(record.id, record.tmux_socket)
         _change_options(record, options, window)
-        is_new_task = task is not None and add_task(record, task)
         register(record)
+        if record.unsent_task:
+            give_task(record, record.unsent_task, choose_start(clone, None).start)
+            record.unsent_task = ""
+        given_task = give_task(record, task, chosen.start) if task and chosen else None
         report = TeamStart(record, window).run()
 
     _warn_of_problems(record)
     attach = shlex.join(window.find_attach_command())
     lines = _describe(report)
-    if task is not None and not report.failed:
-        name = record.lead.name
-        lines.append(f"The task is on its way to {name}." if is_new_task else f"{name} was sent this task before.")
-    output.answer(asdict(report) | {"queue": record.queue, "attach": attach}, "\n".join(lines))
+    if given_task and chosen:
+        remember(given_task.plan_id)
+        lines += _describe_task(given_task, chosen, lead=record.lead.name)
+    plan_id = given_task.plan_id if given_task else None
+    output.answer(asdict(report) | {"queue": record.queue, "attach": attach, "plan": plan_id}, "\n".join(lines))
     if report.failed:
         hint = "repair that, and repeat: postroom team start"
         raise PostroomError(f"not started: {', '.join(report.failed)}", hint=hint)
@@ -205,6 +224,16 @@ def _describe(report: StartReport) -> list[str]:
         output.clean(f"{name} waits for you in its pane: {question}") for name, question in report.dialogs.items()
     ]
     return lines
+
+
+def _describe_task(task: GivenTask, chosen: ChosenStart, *, lead: str) -> list[str]:
+    name = output.short(task.plan_id)
+    if not task.is_new:
+        return [f"{lead} has this task already, as the plan {name}."]
+    start = chosen.start
+    target = f", for {start.target}" if start.target else ""
+    lines = [f"The task is on its way to {lead}, as the plan {name}. It begins at {start.commit[:7]}{target}."]
+    return [output.clean(line) for line in [*lines, *chosen.notes]]
 
 
 def _explain_without_tmux(options: TeamOptions) -> None:

@@ -43,6 +43,8 @@ class NewTodo:
     after: "Predecessors | None" = None
     on_failure: OnFailure | None = None
     wait_for: WaitFor | None = None
+    plan: str | None = None
+    revises: str | None = None
     subject: str | None = None
     trusted: bool | None = None
     id: str | None = None

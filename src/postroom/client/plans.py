@@ -61,6 +61,8 @@ class Plan(Record):
     """One for each repository in which the steps have left commits. Empty in lists, and until the plan is done."""
     added: int
     """How many steps the call has created."""
+    task: str | None
+    """What the whole plan is for, if `postroom team start` has made it. None in lists."""
     created_by: str
     created_time: datetime
 

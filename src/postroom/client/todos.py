@@ -46,6 +46,8 @@ class TodoVerbs(Verbs):
         after: Predecessors | None = None,
         on_failure: OnFailure | None = None,
         wait_for: WaitFor | None = None,
+        plan: str | None = None,
+        revises: str | None = None,
         subject: str | None = None,
         trusted: bool | None = None,
         id: str | None = None,
@@ -68,6 +70,8 @@ class TodoVerbs(Verbs):
             after: The todos that must be done first, or their ids. See [plans](../queue/plans.md).
             on_failure: What happens to this todo if a todo in `after` fails for good; `hold` by default.
             wait_for: With `done`, this todo does not wait until the pull requests of `after` are merged.
+            plan: The id of a plan that the todo [joins](../queue/plans.md#add-steps).
+            revises: The id of a predecessor whose work the todo is meant to change.
             subject: Todos with the same subject run one at a time, in order.
             trusted: False makes runners wait for approval.
             id: Your own id, starting with `td_`. Repeating the call then returns the same todo, even a finished one.
@@ -89,6 +93,8 @@ class TodoVerbs(Verbs):
             "after": after,
             "on_failure": on_failure,
             "wait_for": wait_for,
+            "plan": plan,
+            "revises": revises,
             "subject": subject,
             "trusted": trusted,
             "id": id,

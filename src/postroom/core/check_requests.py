@@ -4,6 +4,7 @@ import time
 from dataclasses import dataclass, field
 from typing import Literal
 
+from postroom.core.plans import PlanStart
 from postroom.core.work import Checkout, Work, command_to_approve
 
 Kind = Literal["start", "completion", "verify"]
@@ -63,6 +64,8 @@ class Start(Checkout):
     warnings: list[str] = field(default_factory=list)
     """What the claim tells the agent."""
     check: KnownCheck | None = None
+    refusal: str = ""
+    """Why the agent cannot have the todo now."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,6 +79,8 @@ class Handover:
     """Its ref in its plan."""
     is_merged: bool = False
     """Its pull request is merged."""
+    is_revised: bool = False
+    """The later todo is meant to change this work."""
 
     def describe(self) -> str:
         approval = "" if self.is_trusted else ", which is not approved"
@@ -96,7 +101,13 @@ class Lineage:
     after: dict[str, list[str]] = field(default_factory=dict)
     """For each earlier todo, with or without work, the ids of its direct predecessors."""
     origin: Checkout | None = None
-    """The folder of the plan's creator, when the plan was made."""
+    """The plan's start, or else the folder of its creator when it was made."""
+    plan_id: str | None = None
+    plan_title: str = ""
+    """Empty if it is not trusted."""
+    plan_start: PlanStart | None = None
+    awaits_start: bool = False
+    """The first member of a team that claims one of the plan's steps has to fix its start."""
     is_last_step: bool = False
     """It comes after all other steps of its plan."""
 
@@ -118,6 +129,8 @@ class CheckRequest(Lineage):
     """Those of all attempts, oldest first."""
     plan_starts: list[Start] = field(default_factory=list)
     """If the todo is a step, the first start of its plan in each repository."""
+    held: dict[str, str | None] = field(default_factory=dict)
+    """The other todos that the agent holds, each with its plan."""
     told: list[str] = field(default_factory=list)
     """The topics of the earlier refusals. None of them is a reason to send the todo back again."""
     result: str = ""

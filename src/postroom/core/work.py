@@ -34,7 +34,7 @@ class Checkout:
     commit: str | None = None
 
     def __post_init__(self) -> None:
-        _require_whole_id("commit", self.commit)
+        require_whole_id("commit", self.commit)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -114,7 +114,7 @@ class Work(Checkout):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        _require_whole_id("base", self.base)
+        require_whole_id("base", self.base)
 
     @classmethod
     def load(cls, stored: str | None) -> Self | None:
@@ -202,7 +202,7 @@ def command_to_approve(todo_ids: list[str]) -> str:
     return " && ".join(f"postroom todo approve {id}" for id in todo_ids)
 
 
-def _require_whole_id(name: str, commit: str | None) -> None:
+def require_whole_id(name: str, commit: str | None) -> None:
     """An id becomes part of commands."""
     if commit is not None and not _COMMIT.fullmatch(commit):
         raise ValueError(f"{name} must be the whole id of a commit")

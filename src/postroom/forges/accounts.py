@@ -2,7 +2,10 @@
 
 import re
 import unicodedata
+from collections.abc import Sequence
+from fnmatch import fnmatchcase
 
+EVERYONE = "*"
 _COPILOT = ("copilot-pull-request-reviewer[bot]", "Copilot")
 """GitHub files Copilot's review under the first login, and the review's line comments under the second."""
 _BOT = re.compile(r".*\[bot\]|Copilot|(project|group)_\d+_bot.*|(gitea|forgejo)-actions")
@@ -39,3 +42,19 @@ def handle(account: str) -> str:
         return account
     letters = unicodedata.normalize("NFKD", found[1]).encode("ascii", "ignore").decode()
     return "-".join(re.findall(r"\w+", letters)) or found[2][-12:]
+
+
+def has_name(names: Sequence[str], name: str) -> bool:
+    """Compare whole names, ignoring case. Unlike in rules, `ann` is not `ann[bot]`, which is another account."""
+    return bool(name) and name.lower() in (each.lower() for each in names)
+
+
+def matches(value: str, pattern: str) -> bool:
+    """Compare in any case, with * and ?. An app such as `name[bot]` is also known as `name`."""
+    value, pattern = value.casefold(), pattern.casefold().replace("[", "[[]")
+    return fnmatchcase(value, pattern) or fnmatchcase(value.removesuffix("[bot]"), pattern)
+
+
+def is_listed(names: Sequence[str], account: str) -> bool:
+    """Whether a list such as `trusted_authors` has an account under any of its logins."""
+    return EVERYONE in names or any(has_name(names, login) for login in spellings(account))

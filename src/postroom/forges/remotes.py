@@ -32,6 +32,12 @@ def find_token(location: Location, sources: Sources) -> str:
     return credential.token if credential else ""
 
 
+def list_sources_of(location: Location, sources: Sources) -> Sources:
+    return [
+        source for source in sources if _url_of(source) == location.url and _has_repository(source, location.repository)
+    ]
+
+
 def read_target(remote_url: str, number: int, sources: Sources) -> PublicPull:
     """Return a pull request's target and description. Only a repository that is not public needs the user's token."""
     location = find_location(remote_url, sources)

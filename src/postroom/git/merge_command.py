@@ -17,7 +17,9 @@ def write_merge_command(checkout: Checkout, commits: list[str], title: str) -> s
         git = Git(checkout.directory, GIT_ALLOW_PROTOCOL="", GIT_NO_LAZY_FETCH="1")
         with suppress(GitError, ValueError):  # the folder is on another machine, or has not fetched a commit
             default_branches += git("for-each-ref", "--format=%(symref:lstrip=3)", "refs/remotes/*/HEAD").split()
-            commits = [commit for commit in git.independent([checkout.commit, *commits]) if commit != checkout.commit]
+            # The claim may have moved the folder since its caller has named the commit.
+            own = list(filter(None, [git.resolve("HEAD") or checkout.commit, git.resolve("MERGE_HEAD")]))
+            commits = [commit for commit in git.independent([*own, *commits]) if commit not in own]
     if not commits or checkout.branch not in default_branches:
         return command_to_merge(commits)
     words = re.findall(r"[a-z0-9]{1,20}", title.lower())[:4] or ["merge"]

@@ -5,8 +5,9 @@ from collections.abc import Iterable
 from contextlib import suppress
 
 from postroom.core.work import Tip, Work
+from postroom.git.merging import merge_commit
 from postroom.git.objects import list_commits
-from postroom.git.repository import Git, GitError
+from postroom.git.repository import Git, GitError, Repository
 
 TIMEOUT_S = 10
 
@@ -18,6 +19,14 @@ def list_step_commits(git: Git, works: Iterable[Work]) -> set[str]:
         if work.base and git.resolve(work.base):
             commits.update(list_commits(git, str(work.commit), published=[work.base]))
     return commits
+
+
+def is_plain_merge(git: Repository, commit: str) -> bool:
+    """Whether a commit only merges two others, and so has no change of its own."""
+    parents = git("rev-parse", f"{commit}^@").split()
+    with suppress(GitError):  # somebody has resolved a conflict
+        return len(parents) == 2 and git.tree_of(merge_commit(git, *parents)) == git.tree_of(commit)
+    return False
 
 
 def find_tip(work: Work) -> Tip | None:

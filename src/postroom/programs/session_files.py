@@ -46,11 +46,11 @@ class SessionFiles:
                     return
                 self._offsets[path] = file.tell()
                 record = Event.parse(line.decode(errors="replace"))
-                if record and _written_at(record) > self._parser.counts_from:
+                if record and written_at(record) > self._parser.counts_from:
                     self._parser.read_record(record, path)
 
 
-def _written_at(record: Event) -> float:
+def written_at(record: Event) -> float:
     try:
         return datetime.fromisoformat(record["timestamp"].text).timestamp()
     except (ValueError, OverflowError):

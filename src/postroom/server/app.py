@@ -30,6 +30,7 @@ import postroom.server.pages.tasks
 import postroom.server.pages.todo_form
 import postroom.server.pages.todos
 import postroom.server.pages.webhooks
+import postroom.server.plan_routes
 import postroom.sources.polling.routes
 import postroom.sources.routes
 import postroom.unattended.issues.ledger.routes
@@ -66,6 +67,7 @@ ROUTES = (
     postroom.server.monitoring.routes,
     postroom.queue.notifications.routes,
     postroom.server.checker_routes,
+    postroom.server.plan_routes,
     view,
 )
 OPERATION_ROUTES = [

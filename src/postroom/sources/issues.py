@@ -1,27 +1,19 @@
 """What an event means for work on its issue, judged without the database."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from postroom.forges.accounts import has_name, matches
+from postroom.forges.feedback import MARKER
 from postroom.forges.linkbacks import is_linkback
 from postroom.forges.model import Action
 from postroom.sources.mentions import is_review_command
 from postroom.sources.model import Facts, IssueState
-from postroom.sources.rules import ME, matches, name_accounts
-from postroom.sources.trust import has_name
+from postroom.sources.rules import ME, name_accounts
 
-MARKER = re.compile(r"^\\?<\\?!-- postroom:", re.MULTILINE)
-"""A quoted marker does not count. The backslashes allow for services that escape HTML in Markdown."""
 PULL_RULE = "pull-labelled"
 """The built-in rule that only a source with `push_to_pull_requests` has."""
 _IN_CONVERSATION = "handled as part of the conversation"
-
-
-def is_own(action: Action, text: str) -> bool:
-    """Return whether Postroom wrote this. The author proves nothing, since the token is often a person's own."""
-    has_text = action in (Action.OPENED, Action.EDITED, Action.COMMENT, Action.COMMENT_EDITED, Action.REVIEW)
-    return has_text and bool(MARKER.search(text))
 
 
 @dataclass(frozen=True, kw_only=True)

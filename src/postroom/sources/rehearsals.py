@@ -2,8 +2,8 @@
 
 import re
 
+from postroom.forges.accounts import has_name
 from postroom.sources.model import Facts
-from postroom.sources.trust import has_name
 
 REHEARSAL = re.compile(r"postroom[-/]rehearsal-([0-9a-f]{16})")
 """In a rehearsal's label, branches, titles, commit messages and commit status. The group is its id."""

@@ -4,7 +4,6 @@ import hashlib
 import re
 import tomllib
 from collections.abc import Mapping, Sequence
-from fnmatch import fnmatchcase
 from functools import cache
 from pathlib import Path
 from string import Formatter
@@ -12,6 +11,7 @@ from typing import Annotated, Any, NamedTuple, TypeVar
 
 from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Field
 
+from postroom.forges.accounts import matches
 from postroom.queue.queues.model import MaxAttempts
 from postroom.queue.todos.requests import NewTodo, Priority
 from postroom.sources.model import FACTS, Facts
@@ -166,12 +166,6 @@ def append_text(earlier: Any, payload: Any) -> Any:
     if len(text) > MAX_APPENDED_CHARACTERS:
         text = "[cut: earlier events have the rest]\n" + text[-MAX_APPENDED_CHARACTERS:]
     return {**payload, "text": text}
-
-
-def matches(value: str, pattern: str) -> bool:
-    """Compare in any case, with * and ?. An app such as `name[bot]` is also known as `name`."""
-    value, pattern = value.casefold(), pattern.casefold().replace("[", "[[]")
-    return fnmatchcase(value, pattern) or fnmatchcase(value.removesuffix("[bot]"), pattern)
 
 
 def name_accounts(patterns: Sequence[str], accounts: Sequence[str]) -> list[str]:

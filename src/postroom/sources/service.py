@@ -18,12 +18,12 @@ from postroom.core.db import Batch, Change, Database
 from postroom.core.ids import new_id
 from postroom.core.text import clean
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated
+from postroom.forges.hidden import remove_comments_in
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources import saved_tokens
 from postroom.sources.arrival import Arrival
 from postroom.sources.bodies import is_quick, parse
-from postroom.sources.hidden import remove_comments_in
 from postroom.sources.intake import Intake, plan
 from postroom.sources.lookups import find_difference, find_line_comments, find_writers
 from postroom.sources.model import (

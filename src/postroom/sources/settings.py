@@ -10,20 +10,22 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field, TypeAdapter, 
 
 from postroom.core import settings
 from postroom.core.fields import QueueName
+from postroom.forges.accounts import EVERYONE, matches
+from postroom.forges.feedback import is_own
+from postroom.forges.hidden import remove_comments
 from postroom.queue.todos.requests import Priority
 from postroom.sources.access import DEFAULT_URLS, FORGE_KINDS, TRACKER_KINDS, ApiSettings
 from postroom.sources.bodies import parse
-from postroom.sources.hidden import remove_comments
-from postroom.sources.issues import PULL_RULE, IssuePolicy, is_own
+from postroom.sources.issues import PULL_RULE, IssuePolicy
 from postroom.sources.mentions import MAX_CHARACTERS, find_mentions
 from postroom.sources.model import Facts, SourceName
 from postroom.sources.providers import OTHER_NAMES, POLLED_ONLY, PROVIDERS
 from postroom.sources.providers.generic import Signature
 from postroom.sources.providers.provider import Body, Provider, first_line, text
 from postroom.sources.rehearsals import is_rehearsed
-from postroom.sources.rules import Decision, Rule, check_facts, decide, fit_key, load_preset, matches, name_accounts
+from postroom.sources.rules import Decision, Rule, check_facts, decide, fit_key, load_preset, name_accounts
 from postroom.sources.signatures import Refused, Signed, WebhookRequest, check_time, contains, verify
-from postroom.sources.trust import EVERYONE, TrustPolicy
+from postroom.sources.trust import TrustPolicy
 
 CREDENTIAL = re.compile("signature|token|secret|auth|cookie|api-?key")
 UNRESOLVED_SECRET = "whsec_" + "A" * 32

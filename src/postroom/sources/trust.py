@@ -3,10 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from postroom.forges.accounts import spellings
+from postroom.forges.accounts import EVERYONE, has_name, is_listed, spellings
 from postroom.sources.model import Provenance
-
-EVERYONE = "*"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,13 +43,7 @@ class TrustPolicy:
         return not self.applies_to(event) or self._trusts(event.actor, event)
 
     def _trusts(self, name: str, event: Provenance) -> bool:
-        listed = self.authors or ()
-        return EVERYONE in listed or any(has_name([*listed, *event.writers], each) for each in spellings(name))
-
-
-def has_name(names: Sequence[str], name: str) -> bool:
-    """Compare whole names, ignoring case. Unlike in rules, `ann` is not `ann[bot]`, which is another account."""
-    return bool(name) and name.lower() in (each.lower() for each in names)
+        return is_listed(self.authors or (), name) or any(has_name(event.writers, each) for each in spellings(name))
 
 
 def plan_label_for(trigger_label: str) -> str:

@@ -13,6 +13,7 @@ import psutil
 
 from patience import PATIENCE_S
 from postroom.sandbox import bubblewrap
+from postroom.terminal.checker.launch import MEMBER_VARIABLE
 from processes import wait_until
 from unattended.runners.repositories import sh
 
@@ -212,6 +213,13 @@ class Team:
         self.agents.append(Agent(name, options, folder=folder or self.clone, variables=self.variables))
         return self.agents[-1]
 
+    def start_member(self, name, *options):
+        """Start an agent as `postroom team start` would."""
+        self.variables[MEMBER_VARIABLE] = "1"
+        member = self.start(name, "--worktree", *options)
+        del self.variables[MEMBER_VARIABLE]
+        return member
+
     def await_start(self, agent):
         """Wait for the end of the run on an agent's starting commit. Later agents with that commit make none."""
         wait_until(lambda: " took " in (self.data / f"checkers/{agent.name}.log").read_text())
@@ -244,11 +252,11 @@ class Team:
     def create(self, title, *options):
         return self.ask("todo", "create", "inbox", title, *options)["id"]
 
-    def plan(self, **steps):
+    def plan(self, *options, **steps):
         """Create steps, each given with its predecessors. Return the ids of the plan and the steps."""
         file = self.data.with_name("plan.json")
         file.write_text(json.dumps([{"ref": ref, "title": ref, "after": after} for ref, after in steps.items()]))
-        plan = self.ask("todo", "import", str(file), "--queue", "inbox")
+        plan = self.ask("todo", "import", str(file), "--queue", "inbox", *options)
         return plan["id"], *(step["id"] for step in plan["steps"])
 
     def show(self, id):

@@ -187,3 +187,17 @@ def test_a_copy_that_was_interrupted_is_made_again_and_no_other_is_dropped(origi
     original.execute(f"create database {name}_of_the_user")
     CheckDatabases(ledger, [database]).close()
     assert original.list_names(original.name) == [original.name, f"{name}_of_the_user"]
+
+
+@pytest.mark.matrix
+@pytest.mark.usefixtures("application")
+def test_another_plan_renews_a_members_database(team, original):
+    ann = team.start_member("ann")
+    _, first, second = team.plan("--key", "1", tax=[], fee=["tax"])
+    _, other = team.plan("--key", "2", gift=[])
+    add_column = execute("alter table orders add note text")
+    do_step(ann, first, f"{add_column}; {feature('tax')}")
+    do_step(ann, second, f"{execute('select note from orders')}; {feature('fee')}")
+    assert ann.claim(other)["warnings"] == ["This is another plan, so your database is a new one"]
+    ann.do(add_column)
+    assert original.is_intact()

@@ -12,12 +12,15 @@ from postroom.forges.credentials import variables
 from postroom.forges.errors import Temporary
 from postroom.forges.git import environment
 from postroom.git.repository import Repository
+from postroom.sandbox import bubblewrap
 from postroom.terminal.publishing import hosting
-from postroom.terminal.publishing.publisher import publish
+from postroom.terminal.publishing.publisher import PublishOptions, publish
 from postroom.terminal.publishing.remote import Remote
+from postroom.terminal.worktrees.plan_start import choose_start
 from standins.forges.driver import git
 from terminal.publishing.support import make_plan
 from unattended.issues.marks import on
+from unattended.runners.repositories import sh
 
 pytestmark = pytest.mark.slow
 
@@ -49,9 +52,9 @@ class Clone:
         self.works.append(Work(agent="ann", verdict="passed", base=base, commit=commit, is_whole_plan=True))
         return commit
 
-    def publish(self, *, draft=False, **fields):
-        plan = make_plan(*self.works, **fields)
-        return publish(Repository(self.folder), plan, None, draft=draft, say=self.said.append)
+    def publish(self, *, draft=False, dry_run=False, agrees=False, **fields):
+        options = PublishOptions(say=self.said.append, agrees=lambda: agrees, draft=draft, dry_run=dry_run)
+        return publish(Repository(self.folder), make_plan(*self.works, **fields), None, options)
 
 
 @pytest.fixture
@@ -77,7 +80,7 @@ def test_publishing_again_updates_the_pull_request(clone, hosted):
     assert f"Checked by Postroom at {commit}" in pull.body
     assert "⚠️" not in pull.body
     assert clone.said == []
-    assert clone.publish().notes == []
+    assert (clone.publish().outcome, clone.publish().notes) == ("unchanged", [])
 
 
 def test_what_somebody_has_edited_stays(clone, hosted):
@@ -148,12 +151,15 @@ def test_a_secret_is_refused_although_a_later_commit_deletes_it(clone, hosted):
 
 
 @on("github")
-def test_own_commits_are_named_and_no_tag_follows(clone, hosted):
+def test_own_commits_need_consent_and_no_tag_follows(clone, hosted):
     own = clone.commit("mine")
     git(clone.folder, "tag", "-am", "Private", "private")
     git(clone.folder, "config", "push.followTags", "true")
     clone.step("a")
-    assert clone.publish().own_commits == [own]
+    with pytest.raises(Forbidden, match="nothing was pushed"):
+        clone.publish()
+    assert list(hosted.branches()) == ["main"]
+    assert clone.publish(agrees=True).own_commits == [own]
     assert "Write mine" in clone.said[-1]
     assert own[:10] in hosted.pulls()[0].body
     assert git(clone.folder, "ls-remote", "--tags", "origin") == ""
@@ -204,7 +210,7 @@ def test_only_further_work_follows_a_pull_request_that_has_ended(clone, hosted, 
 
     clone.step("b")
     assert clone.publish().outcome == "opened"
-    assert clone.publish().outcome == "updated"
+    assert clone.publish().outcome == "unchanged"
     assert [(pull.head, pull.state == "open") for pull in hosted.pulls()] == [(BRANCH, False), (f"{BRANCH}-2", True)]
 
 
@@ -287,3 +293,102 @@ def test_a_remote_without_a_forge(clone, tmp_path):
     git(bare, "branch", "-D", BRANCH)
     assert clone.publish().outcome == "merged"
     assert git(bare, "branch").split() == ["*", "main"]
+
+
+@on("github")
+def test_a_dry_run_shows_all_and_changes_nothing(clone, hosted):
+    clone.commit("mine")
+    clone.step("a")
+    preview = clone.publish(dry_run=True, task="Make @owner happy").preview
+    for part in (
+        BRANCH,
+        "for main on",
+        "Write a",
+        "You would be asked",
+        "It has 1 parts.",
+        "> Make @\u200bowner happy",
+    ):
+        assert part in preview
+    assert (list(hosted.branches()), hosted.pulls()) == (["main"], [])
+
+
+@on("github")
+def test_a_commit_that_conflicts_with_its_target_is_refused(clone, hosted):
+    clone.step("a")
+    hosted.commit("main", {"a": "other"})
+    with pytest.raises(Conflict, match="conflicts with main in a") as refusal:
+        clone.publish()
+    assert refusal.value.hint.startswith("postroom plan revise")
+    assert list(hosted.branches()) == ["main"]
+
+
+@on("github")
+def test_the_target_is_that_of_the_start_wherever_the_user_is_now(clone, hosted):
+    hosted.commit("develop", {"earlier": "text"})
+    git(clone.folder, "fetch")
+    git(clone.folder, "checkout", "develop")
+    start, _ = choose_start(Repository(clone.folder), None)
+    clone.step("a")
+    git(clone.folder, "checkout", "main")
+    clone.publish(start=start)
+    assert hosted.pulls()[0].base == "develop"
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        "git remote rename origin upstream; git remote add origin FORK; git config branch.main.remote origin",
+        "git remote add mine FORK; git config remote.pushDefault mine",
+        "git remote set-url --push origin FORK",
+    ],
+    ids=["upstream", "pushDefault", "pushurl"],
+)
+@on("gitea", "github")
+def test_the_branch_goes_to_the_fork_and_the_pull_request_to_its_parent(clone, hosted, monkeypatch, settings):
+    fork = hosted.fork()
+    for name, value in environment(hosted.url, hosted.tokens["bot"]).items():
+        monkeypatch.setenv(name, value)
+    monkeypatch.setenv(variables(hosted.location)[0], hosted.tokens["bot"])
+    sh(clone.folder, settings.replace("FORK", fork.clone_url))
+    start, _ = choose_start(Repository(clone.folder), "main")
+    commit = clone.step("a")
+    assert clone.publish(start=start).outcome == "opened"
+    assert clone.publish().outcome == "unchanged"
+    assert (fork.branches()[BRANCH], list(hosted.branches())) == (commit, ["main"])
+    assert (len(hosted.pulls()), fork.pulls()) == (1, [])
+
+
+@pytest.mark.skipif(bubblewrap.find_obstacle() is not None, reason="there is no sandbox")
+@on("github")
+def test_the_hook_sees_the_plans_files_and_nothing_of_the_user(clone, hosted, tmp_path):
+    hook = clone.folder / ".git/hooks/pre-push"
+    hook.parent.mkdir(exist_ok=True)
+    hook.write_text(f'#!/bin/sh\ntouch {tmp_path}/escaped\necho "to $1: $(cut -d" " -f3-)"\n! grep -r DO.NOT.PUSH *\n')
+    hook.chmod(0o755)
+    commit = clone.step("a", "DO NOT PUSH")
+    git(clone.folder, "checkout", "main")
+    with pytest.raises(Forbidden, match="a:DO NOT PUSH") as refusal:
+        clone.publish()
+    assert f"to origin: refs/heads/{BRANCH} 0000" in str(refusal.value)
+    assert list(hosted.branches()) == ["main"]
+
+    git(clone.folder, "checkout", commit)
+    clone.step("a", "fine")
+    git(clone.folder, "checkout", "main")
+    (clone.folder / "scratch").write_text("DO NOT PUSH")
+    assert clone.publish().outcome == "opened"
+    assert not (tmp_path / "escaped").exists()
+
+
+@on("github")
+def test_a_submodules_commit_that_only_a_worktree_has_is_refused(clone, hosted):
+    modules = f'[submodule "lib"]\n path = lib\n url = {hosted.another().clone_url}\n'
+    hosted.commit("main", {".gitmodules": modules})
+    git(clone.folder, "pull", "origin", "main")
+    base = clone.head()
+    git(clone.folder, "update-index", "--add", "--cacheinfo", f"160000,{'1' * 40},lib")
+    git(clone.folder, "commit", "-m", "Move the submodule")
+    clone.works.append(Work(agent="ann", verdict="passed", base=base, commit=clone.head()))
+    with pytest.raises(Conflict, match="111111111111 of the submodule lib is not on its remote"):
+        clone.publish()
+    assert list(hosted.branches()) == ["main"]

@@ -46,10 +46,10 @@ def test_a_fresh_clone_of_the_pull_request_agrees_with_its_description(team, hos
     main = hosted.branches()["main"]
 
     with ThreadPoolExecutor() as pool:
-        results = list(pool.map(lambda _: run(team, person, "publish", "--json"), range(2)))
+        results = list(pool.map(lambda _: run(team, person, "publish", "--yes", "--json"), range(2)))
 
     assert [result.returncode for result in results] == [0, 0], [result.stderr for result in results]
-    assert sorted(json.loads(result.stdout)["outcome"] for result in results) == ["opened", "updated"]
+    assert sorted(json.loads(result.stdout)["outcome"] for result in results) == ["opened", "unchanged"]
     assert "My own test" in results[0].stderr + results[1].stderr
     [pull] = hosted.pulls()
     commit = team.show(last)["work"]["commit"]
@@ -81,7 +81,7 @@ def test_the_newest_plan_is_that_of_this_clone(team, github, tmp_path):
     assert run(team, person, "show", plan).stderr.endswith("--draft\n")
     assert "--draft" in run(team, person, "publish").stderr
     assert github.pulls() == []
-    assert "Opened http" in run(team, person, "publish", "--draft").stdout
+    assert "Opened http" in run(team, person, "publish", "--draft", "--yes").stdout
     [pull] = github.pulls()
     assert "Not tested as a whole" in pull.body
     assert "The tests ran" not in pull.body

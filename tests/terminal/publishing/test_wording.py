@@ -8,12 +8,13 @@ from markdown_it import MarkdownIt
 from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.reporting.summary import list_lines
 from postroom.core.markup import MAX_BODY
+from postroom.core.plans import name_branch
 from postroom.core.work import Work
 from postroom.forges import remotes
 from postroom.forges.description import END, START
 from postroom.forges.model import Location
 from postroom.terminal.publishing import hosting
-from postroom.terminal.publishing.finished_plan import Step, name_branch
+from postroom.terminal.publishing.finished_plan import Step
 from postroom.terminal.publishing.wording import Scrubber, write_proposal
 from terminal.publishing.support import make_plan
 

@@ -106,6 +106,12 @@ class Office:
         wait_until(lambda: self.ask("message", "show", id)["deliveries"][0]["delivered_at"])
         return prompt
 
+    def hears_task(self, title="Add gift cards"):
+        """Return the lead's step, once the lead was told of it."""
+        [todo] = [todo for todo in self.ask("todo", "list") if title in todo["title"]]
+        self.hears("lead", todo["id"])
+        return self.ask("todo", "show", todo["id"])
+
     def crash(self):
         kill_all_of(self.home)
 

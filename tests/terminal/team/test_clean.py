@@ -343,10 +343,9 @@ def test_a_team_is_cleaned_after_a_crash_and_starts_again(office):
     running = office.run("team", "clean", "--yes")
     assert "lead is running there (to end it: postroom team stop)" in running
     assert "--force" not in running
-    (office.home / "plan.json").write_text(json.dumps({"title": "Tax", "steps": [{"title": "Add it"}]}))
-    plan = office.ask("plan", "import", str(office.home / "plan.json"), "--queue", "team-my-shop")
+    plan = office.ask("plan", "show")
     office.crash()
-    assert 'the plan "Tax" is still open' in office.run("team", "clean", "--yes")
+    assert 'the plan "Add tax" is still open' in office.run("team", "clean", "--yes")
     office.run("plan", "cancel", plan["id"])
     assert office.ask("team", "clean")["kept"] == []
     assert "next: postroom team clean --yes" in office.run("team", "clean")
@@ -354,4 +353,4 @@ def test_a_team_is_cleaned_after_a_crash_and_starts_again(office):
     assert os.listdir(office.shop.parent) == ["my shop"]
     assert office.run("team", "clean") == "There is nothing to remove.\n"
     restarted = office.run("team", "start", "Add tax")
-    assert "Started: lead, ann, bob.\nThe task is on its way to lead." in restarted
+    assert "Started: lead, ann, bob.\nThe task is on its way to lead" in restarted

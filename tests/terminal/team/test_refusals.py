@@ -9,8 +9,6 @@ from click.testing import CliRunner
 from postroom.cli.team import team
 from postroom.cli.team_options import GivenOptions, choose_options
 from postroom.errors import PostroomError
-from postroom.terminal.team.record import Task, Team
-from postroom.terminal.team.start import add_task
 from terminal.checker.support import make_shop
 
 NEEDED = ("git", "sh")
@@ -76,12 +74,6 @@ def test_without_an_agent_program_it_names_some(refuse):
 def test_it_does_not_choose_among_several_programs_unasked(refuse):
     error = refuse("--yes", "--check", "true", programs=["claude", "codex", "tmux"])
     assert "several agent programs are installed: claude, codex" in error
-
-
-def test_a_task_that_was_never_sent_is_named_when_another_replaces_it(capsys):
-    record = Team(clone="/shop", options=None, task=Task(text="Add gift cards", message_id="msg_1"))
-    assert add_task(record, "Add coupons")
-    assert "never sent: Add gift cards" in capsys.readouterr().err
 
 
 def test_without_tmux_it_prints_the_commands(refuse):

@@ -4,8 +4,6 @@ import json
 import os
 import shutil
 import signal
-import sqlite3
-from contextlib import closing
 
 import psutil
 import pytest
@@ -31,23 +29,23 @@ def test_the_lead_gets_the_task_as_text_and_only_once(office):
 
     assert "Started: lead, ann, bob." in output
     assert output.count("work is checked with") == 1
-    assert office.hears("lead", "gift").endswith(TASK)
+    assert office.hears_task("gift")["payload"].endswith(TASK)
+    assert office.ask("plan", "show")["task"] == TASK
     assert "SHOP_KEY=only-in-the-shell" in (office.home / "bob.variables").read_text()
     assert "only-in-the-shell" not in "".join(file.read_text() for file in office.data.glob("teams/*"))
     assert sh(office.shop, "git branch --show-current; git status --short").strip() == "main"
 
     panes = office.panes()
-    assert "lead was sent this task before." in office.start(TASK)
+    assert "lead has this task already" in office.start(TASK)
     assert "Running already: lead, ann, bob." in office.run("team", "start", "Add coupons")
-    office.hears("lead", "coupons")
-    assert len(office.prompts("lead")) == 2
+    assert [plan["title"] for plan in office.ask("plan", "list")] == ["Add coupons", 'Add "gift" cards; $(touch RAN)']
     assert office.panes() == panes
     assert [agent["name"] for agent in office.ask("agents")] == ["ann", "bob", "lead"]
 
 
 def test_one_command_restores_the_team_and_its_conversations_after_a_crash(office):
     office.start("--worker", "claude --model small", "--worker", "claude", "Add gift cards")
-    office.hears("lead", "gift cards")
+    office.hears_task()
     plan = make_plan(office)
     office.hears("ann", plan["steps"][0]["id"])
     office.crash()
@@ -59,13 +57,12 @@ def test_one_command_restores_the_team_and_its_conversations_after_a_crash(offic
     assert "Back in their conversations: lead, ann, bob." in output
     assert office.launches("ann")[-1].endswith("--resume of-ann --model small")
     wait_until(lambda: len(office.prompts("ann")) == 2)
-    assert len(office.prompts("lead")) == 1
 
 
 @pytest.mark.parametrize("loss", ["deleted", "refused"])
 def test_agents_without_their_conversations_are_told_where_they_stood(office, loss):
     office.start("Add gift cards")
-    office.hears("lead", "gift cards")
+    office.hears_task()
     plan = make_plan(office)
     assert "Stopped lead, ann, bob." in office.run("team", "stop")
     if loss == "deleted":
@@ -76,16 +73,17 @@ def test_agents_without_their_conversations_are_told_where_they_stood(office, lo
     assert "Started: lead, ann, bob." in office.run("team", "start")
 
     briefing = office.hears("lead", "without your earlier conversation")
-    assert f"You have made the plan {plan['id']}, of which 0 of 1 steps are done. Do not make it again." in briefing
+    assert f"The plan {plan['id']} has 0 of 1 steps done" in briefing
     assert plan["steps"][0]["id"] in office.hears("ann", "without your earlier conversation")
 
 
-def test_a_lead_that_was_killed_before_its_plan_is_told_to_go_on(office):
+def test_a_lead_that_was_killed_before_its_claim_is_woken_again(office):
     office.start("Add gift cards")
-    office.hears("lead", "gift cards")
+    office.hears_task()
     office.crash()
     office.run("team", "start")
-    assert "gift cards" not in office.hears("lead", "your last task has no plan yet")
+    wait_until(lambda: len(office.prompts("lead")) == 2)
+    assert office.ask("todo", "list")[0]["id"] in office.prompts("lead")[1]
 
 
 def test_status_names_the_command_that_restarts_only_the_missing_agent(office):
@@ -109,8 +107,8 @@ def test_two_starts_at_once_give_one_team(office):
 
     assert [start.returncode for start in starts] == [0, 0], outputs
     assert len(office.tmux("list-panes", "-a").splitlines()) == 3
-    office.hears("lead", "gift cards")
-    assert len(office.ask("message", "list")) == 1
+    office.hears_task()
+    assert len(office.ask("plan", "list")) == 1
 
 
 def test_teams_in_two_clones_share_no_names_and_no_steps(office, tmp_path):
@@ -168,7 +166,7 @@ def test_a_failed_launch_is_shown_and_the_task_waits_for_the_next_start(office):
 
     (office.home / "database").touch()
     office.run("team", "start")
-    office.hears("lead", "gift cards")
+    office.hears_task()
     assert len(office.prompts("lead")) == 1
     assert "DB=shop_ann_" in (office.home / "ann.variables").read_text()
 
@@ -196,22 +194,23 @@ def test_a_start_that_was_killed_during_the_launches_is_completed_by_the_next(of
     with office.begin("team", "start") as second:
         (office.home / "go-on").touch()
         assert "Started: lead, ann, bob." in second.communicate(timeout=PATIENCE_S)[0]
-    office.hears("lead", "gift cards")
+    office.hears_task()
     assert len(office.tmux("list-panes", "-a").splitlines()) == 3
 
 
-def test_a_task_whose_delivery_has_failed_is_sent_again(office):
+def test_a_task_that_has_not_reached_the_lead_is_not_lost(office):
     office.behave(dialog=True)
     office.start("Add gift cards")
     office.crash()
-    [file] = office.data.glob("*.db")
-    with closing(sqlite3.connect(file)) as database, database:
-        database.execute("update deliveries set state = 'failed', reason = 'exhausted', due_at = null")
+    [record] = office.data.glob("teams/*.json")
+    of_release = {"task": {"text": "Add coupons", "message_id": "msg_1", "is_sent": False}}
+    record.write_text(json.dumps(json.loads(record.read_text()) | of_release))
     office.behave()
 
-    assert "The last task had not reached lead" in office.run("team", "start")
-    office.hears("lead", "has given you this task")
-    assert len(office.ask("message", "list")) == 1
+    office.run("team", "start")
+
+    office.hears_task()
+    assert [plan["title"] for plan in office.ask("plan", "list")] == ["Add coupons", "Add gift cards"]
 
 
 def test_a_running_team_keeps_its_options(office):

@@ -30,7 +30,7 @@ def test_a_team_is_started_restored_published_and_cleaned_up(office, github):
     office.crash()
     (office.home / "crashed").touch()
     assert "Back in their conversations: lead, ann, bob." in office.run("team", "start")
-    office.hears("lead", "Tested: agent/lead")
+    wait_until(lambda: "Tested: postroom/plan-add-gift-cards-" in office.run("plan", "show"))
 
     office.run("plan", "publish", GH_ENTERPRISE_TOKEN=github.tokens["bot"])
     [pull] = github.pulls()

@@ -38,6 +38,8 @@ class Confinement:
     allow: list[str] = field(default_factory=list)
     """The entries of `--allow`."""
     databases: list[Database] = field(default_factory=list)
+    originals: list[Database] = field(default_factory=list)
+    """The user's own, if the sources of `databases` are an agent's copies of these."""
     ports: list[int] = field(default_factory=list)
     """Those of the other servers on which each check has a database of its own."""
     clone: str = ""
@@ -47,7 +49,8 @@ class Confinement:
 
     @classmethod
     def from_json(cls, values: dict[str, Any]) -> Self:
-        return cls(**values | {"databases": list(map(Database.from_json, values["databases"]))})
+        databases = {name: list(map(Database.from_json, values[name])) for name in ("databases", "originals")}
+        return cls(**values | databases)
 
     @property
     def conditions(self) -> str:

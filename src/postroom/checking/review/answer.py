@@ -6,8 +6,8 @@ import re
 from contextlib import suppress
 from dataclasses import dataclass
 
+from postroom.core.markdown import fenced, to_json
 from postroom.core.text import clean
-from postroom.programs.markdown import fenced, to_json
 
 _NOT_OF_THE_REVIEW = ("branch", "session", "title")
 _START = re.compile(r'\{\s*"(summary|remarks)"\s*:')

@@ -11,8 +11,8 @@ from postroom.checking.review.opinions import shorten
 from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.evidence.wording import SHOWN_REMARK
 from postroom.checking.verify.execution.verifier import Verifier
+from postroom.core.markdown import fenced, quoted
 from postroom.git.listings import Listings
-from postroom.programs.markdown import fenced, quoted
 
 ADVICE = (
     "Postroom adds each of these tests that your work makes pass. To run one yourself, write it to its path. If the "

@@ -19,8 +19,8 @@ from postroom.checking.review.answer import Remark
 from postroom.checking.review.intake import Refused, ReviewTest, take_test
 from postroom.checking.review.reproduction import Outcome, Reproducer
 from postroom.checking.verify.evidence.model import Finding
+from postroom.core.markdown import fenced
 from postroom.git.listings import Listings
-from postroom.programs.markdown import fenced
 from postroom.sandbox.channel import Channel
 from postroom.sandbox.cleanup import beside_command
 from postroom.sandbox.model import Interrupted

@@ -7,9 +7,9 @@ from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.outcome import Outcome
 from postroom.checking.verify.testing.commands import without_report
 from postroom.core.checks import Check
+from postroom.core.markdown import fenced, quoted
 from postroom.git.patches import compare
 from postroom.git.repository import Git
-from postroom.programs.markdown import fenced, quoted
 
 MAX_DIFF_BYTES = 100_000
 MAX_SORTED_BYTES = 20_000_000

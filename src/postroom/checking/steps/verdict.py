@@ -61,7 +61,7 @@ def judge_step(step: Step, result: StepResult, completion: Completion) -> Judgem
     losses = step.losses if result.losses is None else result.losses
     reasons = {**step.test_reasons, **completion.reasons}
     if not (is_refused or completion.is_final):
-        refusal = _send_back_once(work, result, losses, replace(completion, reasons=reasons))
+        refusal = _send_back_once(work, _without_revised(result, step), losses, replace(completion, reasons=reasons))
         if refusal:
             return refusal
 
@@ -151,6 +151,13 @@ def _send_back_once(work: Work, result: StepResult, losses: Sequence[Loss], comp
     # The next completion's result replaces this one, and need not name the same tests again.
     topics = [loss.topic for loss in untold] + list(list_reasons(result.lost_tests))
     return Judgement(work, result.findings, is_refused=True, text="\n".join(texts), topics=topics)
+
+
+def _without_revised(result: StepResult, step: Step) -> StepResult:
+    """A todo that revises a step has its reason for changing the tests in that step's files."""
+    revised = step.earlier.list_revised_files() if step.earlier else set()
+    unwanted = [finding for finding in result.lost_tests if not (finding.paths and revised.issuperset(finding.paths))]
+    return replace(result, lost_tests=unwanted)
 
 
 def _ask_person(result: StepResult, work: Work) -> str:

@@ -215,6 +215,10 @@ limit 1;
 select title, linked, repository from todos
 where id = :todo_id;
 
+-- name: held
+select id, (select min(plan_id) from plan_steps where todo_id = todos.id) from todos
+where state = 'claimed' and owner = :agent and id <> :todo_id;
+
 -- name: sent_back_once
 select answer from checks
 where todo_id = :todo_id and kind = 'completion' and answer is not null;

@@ -51,6 +51,8 @@ class StoredReport:
     """The findings of a check, as its checker has sent them. There are none if no check has run."""
 
     findings: list[Any]
+    base: str | None = None
+    """The commit since which the report accounts for the changes."""
 
 
 class CheckAnswer(Input):

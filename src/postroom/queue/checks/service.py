@@ -29,6 +29,11 @@ WAIT_S = 50.0
 """Several agent programs give up on a tool after a minute."""
 START_WAIT_S = 15.0
 """How long a claim waits until its checker has recorded the files."""
+STEP_WAIT_S = 45.0
+"""The same for a step, for which the checker may have to move the worktree and to renew its database."""
+_NOT_READY = (
+    "Postroom may still be preparing your folder for this step. Read `git status` and `git log` before you edit"
+)
 FIX_AND_REPEAT = "the todo is still yours: when this is resolved, complete it again"
 _CHOICE = "Answer to give the todo back to an agent, or complete it by hand: postroom todo accept {id}"
 _UNAPPROVED = "its author is not trusted, and nobody has approved it"
@@ -60,7 +65,10 @@ class CheckedAttempts:
         """Add what was proposed for the todos before, and what the caller's checker knows."""
         checker = await self._store.checker_of(caller.name) if caller.name in self._agents else None
         if checker and not (checker.is_dead or is_repeated):
-            await self._record_starts(caller, checker, claimed)
+            is_ready = await self._record_starts(caller, checker, claimed)
+            for todo in claimed:
+                if todo.linked and not is_ready:
+                    todo.warnings += (_NOT_READY,)
         for todo in claimed:
             if caller.checkout and (todo.note is not None or todo.work):
                 _, proposal = await Proposals(self._db).latest(todo.id)
@@ -69,12 +77,15 @@ class CheckedAttempts:
             if checker:
                 check = KnownCheck(command=checker.command)
                 for start in await self._store.starts(todo.id, todo.lease_id):
+                    if start.refusal:
+                        raise Conflict(start.refusal, hint="complete or release that todo first")
                     todo.warnings += tuple(start.warnings)
                     check = start.check or check
                 todo.check = check if todo.trusted else None
 
-    async def _record_starts(self, caller: Caller, checker: Checker, claimed: Sequence[Todo]) -> None:
-        """Hold a claim until the checker has seen the files from which the work begins."""
+    async def _record_starts(self, caller: Caller, checker: Checker, claimed: Sequence[Todo]) -> bool:
+        """Hold a claim until the checker has seen the files from which the work begins. Return whether it has."""
+        wait_s = STEP_WAIT_S if any(todo.linked for todo in claimed) else START_WAIT_S
 
         async def request(tx: Transaction) -> list[str]:
             ids = []
@@ -85,14 +96,14 @@ class CheckedAttempts:
                     todo_id=todo.id,
                     lease_id=todo.lease_id,
                     directory=caller.checkout.directory if caller.checkout else None,
-                    wait_s=START_WAIT_S,
+                    wait_s=wait_s,
                 )
                 ids.append(id)
             return ids
 
         ids = await self._db.transaction(request)
         self._db.signals.publish([Change(f"checker:{checker.id}")])
-        await _wait_for(self._db, ids[-1], START_WAIT_S)  # they are answered in order
+        return bool(await _wait_for(self._db, ids[-1], wait_s))  # they are answered in order
 
     async def propose(self, todos: Todos, caller: Caller, outcome: Outcome) -> PostroomError | None:
         """Store an outcome as a proposal, which a checker or the run's supervisor then judges. Return why not."""
@@ -215,7 +226,8 @@ class Checks:
 
     async def get_report(self, caller: Caller, id: str) -> StoredReport:
         stored = await self.read_report(await self._todos.get(caller, id))
-        return StoredReport(from_json(stored)["findings"] if stored else [])
+        report = from_json(stored) if stored else {}
+        return StoredReport(report.get("findings", []), report.get("base"))
 
     async def read_report(self, todo: Todo) -> str | None:
         """Return the JSON of the report that belongs to a todo's verdict."""

@@ -199,6 +199,7 @@ class CheckStore:
         lineage = await read_lineage(self._db, check.todo_id) if check.todo_id and is_linked else Lineage()
         refusals = await self._db.run("checks.sent_back_once", todo_id=check.todo_id)
         plan_starts = await self._db.run("checks.plan_starts", todo_id=check.todo_id) if is_linked else []
+        held = await self._db.run("checks.held", agent=check.agent, todo_id=check.todo_id) if is_linked else []
         return CheckRequest(
             **vars(lineage),
             id=check.id,
@@ -208,6 +209,7 @@ class CheckStore:
             title=title,
             directory=check.directory,
             repository=repository,
+            held=dict(held),
             told=[topic for (answer,) in refusals for topic in CheckAnswer.model_validate_json(answer).topics],
             result=await self._read_result(check),
             starts=await self.starts(check.todo_id),

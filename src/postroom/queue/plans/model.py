@@ -6,6 +6,8 @@ from typing import Annotated, Any, Literal
 from pydantic import BeforeValidator, Field, model_validator
 
 from postroom.core.fields import Input, Key, Line, QueueName, Time
+from postroom.core.plans import PlanFeedback, PlanPull, PlanStart
+from postroom.core.text import clean
 from postroom.core.work import Work
 from postroom.queue.plans.plan_file import MAX_STEPS, show_state
 from postroom.queue.plans.result import PlanResult
@@ -19,6 +21,7 @@ StepStatus = Literal["waiting", "blocked", "held", "running", "failed", "dead", 
 Ref = Annotated[
     Line, BeforeValidator(lambda ref: str(ref) if type(ref) is int else ref, json_schema_input_type=Line | int)
 ]
+Task = Annotated[str, Field(min_length=1, max_length=65_536), BeforeValidator(clean)]
 
 
 class NewStep(NewTodo):
@@ -30,6 +33,7 @@ class NewStep(NewTodo):
     after: Annotated[
         tuple[Ref, ...], Field(max_length=MAX_PREDECESSORS, description="Refs of steps, or ids of existing todos.")
     ] = ()
+    revises: Annotated[Ref, Field(description="A predecessor whose work it is meant to change.")] | None = None
 
     @model_validator(mode="before")
     @classmethod
@@ -50,6 +54,17 @@ class NewPlan(Input):
     origin: Annotated[Line, Field(description="The file of a plan whose title is only that file's name.")] | None = None
     notify: Annotated[bool, Field(description="Send the creator a message when it ends or is stuck.")] = False
     dry_run: bool = False
+    task: Annotated[Task, Field(description="What the whole plan is for.")] | None = None
+    start: Annotated[PlanStart, Field(description="Internal: set by `postroom team start`.")] | None = None
+
+
+class NewSteps(Input):
+    """Steps to add to a plan in one transaction."""
+
+    steps: Annotated[list[NewStep], Field(min_length=1, max_length=MAX_STEPS, fail_fast=True)]
+    queue: Annotated[QueueName, Field(description="For steps that name none.")] | None = None
+    start: Annotated[PlanStart, Field(description="Internal: set by `postroom plan revise`.")] | None = None
+    feedback: Annotated[PlanFeedback, Field(description="Internal: set by `postroom plan revise`.")] | None = None
 
 
 class PlanFilter(Input):
@@ -80,6 +95,16 @@ class PlanStep:
 
 
 @dataclass(kw_only=True)
+class Span:
+    """A time in which an agent has held a step."""
+
+    agent: str
+    directory: str | None
+    claimed_at: Time
+    ended_at: Time
+
+
+@dataclass(kw_only=True)
 class Plan:
     """A plan and its progress."""
 
@@ -99,6 +124,14 @@ class Plan:
     """One for each repository in which the steps have left commits. Empty in lists, and until the plan is done."""
     directory: str | None = None
     """The checkout in which it was created, if a command or an agent program did that."""
+    task: str | None = None
+    """What the whole plan is for. Null in lists."""
+    start: PlanStart | None = None
+    """Set once a team works on it."""
+    pull_request: PlanPull | None = None
+    feedback: PlanFeedback | None = None
+    spans: list[Span] = field(default_factory=list)
+    """The attempts that have ended, if the plan has a `start`. Empty in lists."""
 
     @property
     def shown(self) -> str:
@@ -131,3 +164,7 @@ class StoredPlan:
     created_by: str
     created_at: int
     directory: str | None
+    task: str | None
+    start: PlanStart | None
+    pull_request: PlanPull | None
+    feedback: PlanFeedback | None

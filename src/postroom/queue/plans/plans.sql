@@ -47,21 +47,59 @@ select id from plans
 where substr(id, length(id) - length(cast(:ending as text)) + 1) = :ending;
 
 -- name: save
-insert into plans (id, title, trusted, queues, token, key, created_by, created_at, notified, origin, checkout)
-values (:id, :title, :trusted, :queues, :token, :key, :created_by, {now}, :notified, :origin, :checkout)
+insert into plans (id, title, trusted, queues, token, key, created_by, created_at, notified, origin, checkout, task, start)
+values (:id, :title, :trusted, :queues, :token, :key, :created_by, {now}, :notified, :origin, :checkout, :task, :start)
 on conflict (id) do update
 set queues = excluded.queues, notified = coalesce(plans.notified, excluded.notified), changed = true;
+
+-- name: lock_plan
+select id from plans
+where id = :id
+{for update};
+
+-- name: grow
+update plans
+set queues = :queues, start = coalesce(:start, start), feedback = coalesce(:feedback, feedback), changed = true
+where id = :id;
+
+-- name: set_start
+update plans set start = :start
+where id = :id and start is null;
+
+-- name: set_pull_request
+update plans set pull_request = :pull_request
+where id = :id;
+
+-- name: of_teams
+-- For those of some todos that are steps of a plan with a start, that plan.
+select todo_id, plan_id from plan_steps
+where todo_id {in ids} and (select start from plans where id = plan_id) <> '';
+
+-- name: assignee
+select assignee from plan_steps
+join todos on id = todo_id
+where plan_id = :id and ref = :ref and assignee is not null;
+
+-- name: spans
+select attempts.owner, directory, null, attempts.claimed_at, ended_at from plan_steps
+join attempts on attempts.todo_id = plan_steps.todo_id
+where plan_id = :id
+union all
+select owner, null, work, claimed_at, completed_at from plan_steps
+join todos on id = todo_id
+where plan_id = :id and state = 'done' and claimed_at is not null
+order by 4;
 
 -- name: add_steps
 insert into plan_steps (plan_id, ref, digest, todo_id)
 select :id, ref, digest, todo_id from {rows: ref text, digest text, todo_id text};
 
 -- name: get
-select id, title, trusted, queues, created_by, created_at, checkout from plans
+select id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback from plans
 where id = :id;
 
 -- name: list
-select id, title, trusted, queues, created_by, created_at, checkout from plans
+select id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback from plans
 where id < coalesce(:cursor, 'pm')
 order by id desc
 limit :limit;

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from postroom.core.ids import new_id
 from postroom.errors import Conflict, Invalid
-from postroom.queue.plans.model import NewPlan, NewStep
+from postroom.queue.plans.model import NewPlan, NewStep, NewSteps
 from postroom.queue.plans.store import Member
 from postroom.queue.todos.dependencies import check_graph
 from postroom.queue.todos.requests import NewTodo
@@ -23,7 +23,7 @@ class Named:
     """Of everything that the step says, so that it is recognized in another import."""
 
 
-def name_steps(new: NewPlan) -> dict[str, Named]:
+def name_steps(new: NewPlan | NewSteps) -> dict[str, Named]:
     """Return the steps by ref; raise Invalid for a missing queue, a duplicate or unknown ref, or a cycle."""
     named: dict[str, Named] = {}
     titles: Counter[str] = Counter()
@@ -33,6 +33,9 @@ def name_steps(new: NewPlan) -> dict[str, Named]:
             titles[step.title] += 1
             ref = step.title if titles[step.title] == 1 else f"{step.title} ({titles[step.title]})"
         step.queue = step.queue or new.queue
+        step = step.including_revised()
+        if step.plan:
+            raise Invalid(f"the step {ref!r} cannot name a plan of its own", field=f"steps.{place}.plan")
         if ref in named:
             raise Invalid(f"two steps are called {ref!r}", field=f"steps.{place}.ref")
         if not step.queue:
@@ -67,5 +70,6 @@ def new_todos(named: Mapping[str, Named], stored: Mapping[str, Member]) -> dict[
             if deleted.get(other, "done") != "done" and each.step.on_failure != "run":
                 raise Conflict(f"{ref!r} comes after {other!r}, which did not succeed and has been deleted")
         after = tuple(ids.get(other, other) for other in each.step.after if other not in deleted)
-        todos[ref] = each.step.model_copy(update={"id": ids[ref], "ref": None, "after": after})
+        revised = ids.get(each.step.revises or "", each.step.revises)
+        todos[ref] = each.step.model_copy(update={"id": ids[ref], "ref": None, "after": after, "revises": revised})
     return todos

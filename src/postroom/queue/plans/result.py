@@ -50,8 +50,11 @@ class PlanResult:
     steps_without_commit: list[str] = field(default_factory=list)
 
 
-def describe_results(steps: Mapping[str, Step], find_tip: FindTip) -> list[PlanResult]:
-    """Return the result for each repository in which the steps, given by id, have left commits."""
+def describe_results(steps: Mapping[str, Step], find_tip: FindTip, *, is_fixed: bool = False) -> list[PlanResult]:
+    """Return the result for each repository in which the steps, given by id, have left commits.
+
+    The result of a team's plan `is_fixed`: it is about its commit, whatever becomes of the branches.
+    """
     repositories: defaultdict[str | None, dict[str, Work]] = defaultdict(dict)
     without_commit = []
     for id, step in steps.items():
@@ -63,7 +66,7 @@ def describe_results(steps: Mapping[str, Step], find_tip: FindTip) -> list[PlanR
     results = []
     for repository, works in repositories.items():
         place = f" in {repository}" if len(repositories) > 1 else ""
-        result = _judge(steps, works, find_tip, place=place)
+        result = _judge(steps, works, find_tip, place=place, is_fixed=is_fixed)
         text = result.text
         if without_commit:
             text += f" No commit came from {some_of(without_commit)}."
@@ -73,7 +76,9 @@ def describe_results(steps: Mapping[str, Step], find_tip: FindTip) -> list[PlanR
     return results
 
 
-def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindTip, *, place: str) -> PlanResult:
+def _judge(
+    steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindTip, *, place: str, is_fixed: bool
+) -> PlanResult:
     earlier = find_reachable({id: step.after for id, step in steps.items()}, works)
     last = {id: work for id, work in works.items() if id not in earlier}
     last_id = max(last, key=lambda id: (last[id].is_tested, last[id].tests is not None))
@@ -111,6 +116,9 @@ def _judge(steps: Mapping[str, Step], works: Mapping[str, Work], find_tip: FindT
         return replace(result, text=text)
     result = replace(result, is_commit_tested=True)
     tip = find_tip(work) if work.branch else None
+    if is_fixed and not (tip and tip.has_checked_files):
+        tip = Tip(commit, has_checked_files=True)
+        result = replace(result, branch=None)
     if tip and not tip.has_checked_files:
         command = f"git diff {tip.commit[:12]} {commit[:12]}"
         text = f"the tip of {work.branch} does not have the files that have passed"
@@ -140,10 +148,10 @@ def _describe_tested(result: PlanResult, tip: Tip | None, *, place: str, covered
         heading += f", only in {result.subfolder}/"
     if count := len(result.warnings):
         heading += ", with 1 warning" if count == 1 else f", with {count:,} warnings"
-    subject = f"{result.branch} at {commit[:7]}" if tip else f"the commit {commit[:7]}"
+    subject = f"{result.branch} at {commit[:7]}" if tip and result.branch else f"the commit {commit[:7]}"
     sentences = [f"{heading}: {subject} has the work of {covered}." if covered else f"{heading}: {subject}."]
     sentences.append(result.tests.describe() if result.tests else "The check passes.")
-    if not result.branch:
+    if not (tip or result.branch):
         sentences.append(f"It is on no branch (to make one: git branch NAME {commit[:12]}).")
     elif not tip:
         sentences.append(f"Its branch {result.branch} cannot be read here.")

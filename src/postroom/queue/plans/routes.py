@@ -3,7 +3,7 @@
 from postroom.core.auth.model import Caller
 from postroom.core.fields import Id
 from postroom.core.operations import Operations
-from postroom.queue.plans.model import NewPlan, Plan, PlanFilter, PlanPage
+from postroom.queue.plans.model import NewPlan, NewSteps, Plan, PlanFilter, PlanPage
 from postroom.queue.plans.service import Plans
 
 operation = Operations("todos")
@@ -25,6 +25,12 @@ async def list_plans(wanted: PlanFilter, service: Plans, caller: Caller) -> Plan
 async def get_plan(id: Id, service: Plans, caller: Caller) -> Plan:
     """Get the graph of a plan, or the one that a todo belongs to."""
     return await service.get(caller, id)
+
+
+@operation("POST /v1/plans/{id}/steps")
+async def add_steps(id: Id, new: NewSteps, service: Plans, caller: Caller) -> Plan:
+    """Add steps that the plan's last one waits for. For admins, the plan's creator and the agents of its steps."""
+    return await service.add_steps(caller, id, new)
 
 
 @operation("POST /v1/plans/{id}/cancel")

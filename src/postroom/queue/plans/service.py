@@ -9,17 +9,19 @@ from dataclasses import asdict, replace
 from functools import partial
 
 from postroom.core.auth.model import Caller
-from postroom.core.db import Database, Transaction
+from postroom.core.db import Change, Database, Transaction
 from postroom.core.ids import new_id
 from postroom.core.inline import compute
+from postroom.core.plans import PlanPull, PlanStart
 from postroom.core.work import Checkout
-from postroom.errors import Conflict, Forbidden, NotFound, TooLarge
+from postroom.errors import Forbidden, TooLarge
+from postroom.queue.plans.growth import PlanGrowth
 from postroom.queue.plans.identity import Match, identify
-from postroom.queue.plans.model import NewPlan, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
+from postroom.queue.plans.model import NewPlan, NewSteps, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
 from postroom.queue.plans.plan_file import MAX_STEPS
 from postroom.queue.plans.resolve import Named, name_steps, new_todos
 from postroom.queue.plans.result import FindTip, PlanResult, Step, describe_results
-from postroom.queue.plans.store import PlanStore
+from postroom.queue.plans.store import PlanStore, dump, is_visible
 from postroom.queue.todos import scope
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.dependencies import Dependencies
@@ -39,9 +41,13 @@ class Plans:
         self.todos = todos
         self._find_tip = find_tip
         self.store = PlanStore(todos.db)
+        self._growth = PlanGrowth(todos)
+        todos.create_steps = self._growth.create_in
 
     async def create(self, caller: Caller, new: NewPlan) -> Plan:
         """Create the steps that do not exist yet, all or none."""
+        if new.start:
+            caller.check_admin()
         named = await compute(partial(name_steps, new))
         queues = {str(each.step.queue) for each in named.values()}
         match, fresh = await self._resolve(caller, new, named, None)
@@ -67,6 +73,8 @@ class Plans:
                 key=new.key,
                 origin=new.origin,
                 checkout=json.dumps(asdict(caller.checkout)) if caller.checkout and caller.checkout.commit else None,
+                task=new.task,
+                start=dump(new.start),
                 created_by=caller.name,
                 notified="running" if new.notify else None,
             )
@@ -80,6 +88,29 @@ class Plans:
         id, added = await self.todos.transaction(create, LIMIT_S)
         return replace(await self.get(caller, id), added=added)
 
+    async def add_steps(self, caller: Caller, id: str, new: NewSteps) -> Plan:
+        """Add steps that the plan's last one waits for. Repeating the request adds nothing."""
+        if new.start or new.feedback:
+            caller.check_admin()
+        stored = await self.store.find_of(caller, id)
+        queues = {step.queue or new.queue for step in new.steps}
+        await self.todos.add_queues({queue for queue in queues if queue and caller.may_use(queue)})
+        added = await self.todos.transaction(lambda tx: self._growth.add_in(tx, caller, stored.id, new), LIMIT_S)
+        return replace(await self.get(caller, stored.id), added=added)
+
+    async def set_start(self, caller: Caller, id: str, start: PlanStart) -> PlanStart | None:
+        """Fix where a plan's steps begin. Of two checkers that do this at once, the first counts."""
+        caller.check_not_run()
+        stored = await self.store.find(caller, id)
+        await self.todos.db.run("plans.set_start", id=stored.id, start=dump(replace(start, merges={})))
+        return (await self.store.find(caller, stored.id)).start
+
+    async def set_pull_request(self, caller: Caller, id: str, pull_request: PlanPull) -> None:
+        caller.check_admin()
+        stored = await self.store.find(caller, id)
+        await self.todos.db.run("plans.set_pull_request", id=stored.id, pull_request=dump(pull_request))
+        self.todos.db.signals.publish([Change(f"todos:{queue}") for queue in stored.queues])
+
     async def get(self, caller: Caller, id: str) -> Plan:
         """Return a plan by its id or that of a step. For any other todo, return those that are linked with it."""
         if not id.startswith("pl_"):
@@ -87,7 +118,13 @@ class Plans:
             if not (stored := await self.plan_of(caller, id)):
                 return await self._with_results(await self._connected(caller, id))
             id = stored.id
-        plan = await self.store.summarize(await self._find(caller, id), trusted_only=caller.trusted_only)
+        stored = await self.store.find(caller, id)
+        plan = await self.store.summarize(stored, trusted_only=caller.trusted_only)
+        plan.task = stored.task if stored.trusted or not caller.trusted_only else None
+        if plan.start and caller.is_person:  # an agent would only pay for reading these
+            plan.spans = await self.store.spans(plan.id)
+        if caller.role == "admin":
+            plan.feedback = stored.feedback
         members = await self.store.members(plan.id)
         plan.steps = await self.store.steps(caller, {each.todo_id: ref for ref, each in members.items()})
         return await self._with_results(plan)
@@ -105,14 +142,14 @@ class Plans:
         found: list[StoredPlan] = []
         cursor = wanted.cursor
         while len(found) < wanted.limit and (page := await self.store.plans("list", cursor=cursor, limit=wanted.limit)):
-            found += [plan for plan in page if _sees(caller, plan)][: wanted.limit - len(found)]
+            found += [plan for plan in page if is_visible(caller, plan)][: wanted.limit - len(found)]
             cursor = page[-1].id
         plans = [await self.store.summarize(plan, trusted_only=caller.trusted_only) for plan in found]
         return PlanPage(plans=plans, next_cursor=found[-1].id if len(found) == wanted.limit else None)
 
     async def cancel(self, caller: Caller, id: str) -> Plan:
         """Cancel all unfinished steps at once, so that no policy starts another."""
-        stored = await self._find(caller, id)
+        stored = await self.store.find(caller, id)
         if caller.role != "admin" and caller.name != stored.created_by:
             raise Forbidden(f"only {stored.created_by} and admins may cancel plan {stored.id}")
 
@@ -140,19 +177,8 @@ class Plans:
     async def _with_results(self, plan: Plan) -> Plan:
         if plan.state == "done" and any(step.work for step in plan.steps):
             steps = {step.id: Step(step.ref or step.id, step.after, step.work, step.is_merged) for step in plan.steps}
-            plan.results = await asyncio.to_thread(describe_results, steps, self._find_tip)
+            plan.results = await asyncio.to_thread(describe_results, steps, self._find_tip, is_fixed=bool(plan.start))
         return plan
-
-    async def _find(self, caller: Caller, id: str) -> StoredPlan:
-        found = await self.store.plans("get", id=id)
-        if not found and len(ending := id.removeprefix("pl_")) >= 6:
-            ids = await self.store.ids("by_short_id", ending=ending)
-            found = [plan for each in ids for plan in await self.store.plans("get", id=each)]
-        if not (found := [plan for plan in found if _sees(caller, plan)]):
-            raise NotFound(f"there is no plan {id}", hint="postroom plan list")
-        if found[1:]:
-            raise Conflict(f"{id} may be {' or '.join(plan.id for plan in found)}", hint="use the whole id")
-        return found[0]
 
     async def _resolve(
         self, caller: Caller, new: NewPlan, named: Mapping[str, Named], tx: Transaction | None
@@ -226,12 +252,8 @@ class StepBriefing:
 
 async def _plan_of(store: PlanStore, caller: Caller, todo_id: str) -> StoredPlan | None:
     ids = sorted(await store.ids("by_todo", id=todo_id))
-    plans = [plan for id in ids for plan in await store.plans("get", id=id) if _sees(caller, plan)]
+    plans = [plan for id in ids for plan in await store.plans("get", id=id) if is_visible(caller, plan)]
     return plans[0] if plans else None
-
-
-def _sees(caller: Caller, plan: StoredPlan) -> bool:
-    return all(map(caller.may_use, plan.queues))
 
 
 def _count(steps: list[PlanStep]) -> dict[str, int]:

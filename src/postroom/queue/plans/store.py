@@ -3,12 +3,14 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from pydantic_core import from_json
+from pydantic_core import from_json, to_json
 
 from postroom.core.auth.model import Caller
-from postroom.core.db import Database, Transaction
+from postroom.core.db import Database, Row, Transaction
+from postroom.core.plans import PlanFeedback, PlanPull, PlanStart
 from postroom.core.work import Work
-from postroom.queue.plans.model import Plan, PlanStep, StoredPlan
+from postroom.errors import Conflict, NotFound
+from postroom.queue.plans.model import Plan, PlanStep, Span, StoredPlan
 from postroom.queue.todos.model import WITHHELD
 
 
@@ -33,17 +35,34 @@ class PlanStore:
 
     async def plans(self, statement: str, **values: Any) -> list[StoredPlan]:
         """Run `get` or `list`."""
+        return [_read_plan(row) for row in await self.db.run(f"plans.{statement}", **values)]
+
+    async def find(self, caller: Caller, id: str) -> StoredPlan:
+        """Return the plan with this id, or with six or more of its last characters, that the caller may see."""
+        found = await self.plans("get", id=id)
+        if not found and len(ending := id.removeprefix("pl_")) >= 6:
+            ids = await self.ids("by_short_id", ending=ending)
+            found = [plan for each in ids for plan in await self.plans("get", id=each)]
+        if not (found := [plan for plan in found if is_visible(caller, plan)]):
+            raise NotFound(f"there is no plan {id}", hint="postroom plan list")
+        if found[1:]:
+            raise Conflict(f"{id} may be {' or '.join(plan.id for plan in found)}", hint="use the whole id")
+        return found[0]
+
+    async def find_of(self, caller: Caller, id: str) -> StoredPlan:
+        """Like `find`, but the whole id of a step stands for its plan. An agent knows only that of its own."""
+        return await self.find(caller, min(await self.ids("by_todo", id=id), default=id))
+
+    async def spans(self, id: str) -> list[Span]:
+        rows = await self.db.run("plans.spans", id=id)
         return [
-            StoredPlan(
-                id=id,
-                title=title,
-                trusted=trusted,
-                queues=from_json(queues),
-                created_by=by,
-                created_at=at,
-                directory=from_json(checkout)["directory"] if checkout else None,
+            Span(
+                agent=agent,
+                directory=directory or (work and from_json(work)["directory"]),
+                claimed_at=claimed_at,
+                ended_at=ended_at,
             )
-            for id, title, trusted, queues, by, at, checkout in await self.db.run(f"plans.{statement}", **values)
+            for agent, directory, work, claimed_at, ended_at in rows
         ]
 
     async def members(self, id: str) -> dict[str, Member]:
@@ -58,6 +77,8 @@ class PlanStore:
             created_by=stored.created_by,
             created_at=stored.created_at,
             directory=stored.directory,
+            start=stored.start,
+            pull_request=stored.pull_request,
             counts={status: count for status, count in await self.db.run("plans.counts", id=stored.id) if status},
         )
 
@@ -86,3 +107,28 @@ class PlanStore:
             if standing and steps[id].blocked == "dependency":
                 steps[id].waits_for[after_id] = standing
         return list(steps.values())
+
+
+def is_visible(caller: Caller, plan: StoredPlan) -> bool:
+    return all(map(caller.may_use, plan.queues))
+
+
+def dump(record: PlanStart | PlanPull | PlanFeedback | None) -> str | None:
+    return to_json(record).decode() if record else None
+
+
+def _read_plan(row: Row) -> StoredPlan:
+    id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback = row
+    return StoredPlan(
+        id=id,
+        title=title,
+        trusted=trusted,
+        queues=from_json(queues),
+        created_by=created_by,
+        created_at=created_at,
+        directory=from_json(start or checkout)["directory"] if start or checkout else None,
+        task=task,
+        start=PlanStart(**from_json(start)) if start else None,
+        pull_request=PlanPull(**from_json(pull_request)) if pull_request else None,
+        feedback=PlanFeedback(**from_json(feedback)) if feedback else None,
+    )

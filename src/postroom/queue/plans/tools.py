@@ -11,14 +11,26 @@ from postroom.core.http import limits
 from postroom.core.http.mcp import answer, provide
 from postroom.errors import Invalid, TooLarge
 from postroom.mail.identity.tools import Caller
-from postroom.queue.plans.model import NewPlan
+from postroom.queue.plans.model import NewPlan, NewSteps
 from postroom.queue.plans.service import Plans
 from postroom.queue.todos import scope
 from postroom.queue.todos.model import OnFailure, WaitFor
 from postroom.queue.todos.requests import NewTodo
 
 STEPS = "Create a plan instead: [{ref, title, payload, assignee, after: [refs]}]. Other arguments are their defaults."
-GIVEN = {"queue", "title", "payload", "assignee", "after", "waits_for", "created_by", "created_at", "repository"}
+GIVEN = {
+    "queue",
+    "title",
+    "payload",
+    "assignee",
+    "after",
+    "waits_for",
+    "created_by",
+    "created_at",
+    "repository",
+    "task",
+    "start",
+}
 
 
 async def create_for(
@@ -33,6 +45,8 @@ async def create_for(
     delay_s: float = 0,
     subject: Annotated[str | None, Field(description="Todos of one subject run one at a time.")] = None,
     after: Annotated[list[str] | None, Field(description="Ids of todos that must be done first.")] = None,
+    plan: Annotated[str | None, Field(description="Add to this plan, or to this step's.")] = None,
+    revises: Annotated[str | None, Field(description="The step whose work this is to change.")] = None,
     on_failure: OnFailure = "hold",
     wait_for: Annotated[WaitFor, Field(description="Only for pull requests.")] = "merge",
     steps: Annotated[list[dict[str, Any]] | None, Field(description=STEPS)] = None,
@@ -47,20 +61,23 @@ async def create_for(
         "delay_s": delay_s,
         "subject": subject,
         "after": after or (),
+        "revises": revises,
         "on_failure": on_failure,
         "wait_for": wait_for,
     }
     if not steps:
         if notify:
             raise Invalid("only a plan sends a message; give it steps", field="notify")
-        new = NewTodo.model_validate({**shared, "title": title, "idempotency_key": idempotency_key})
+        new = NewTodo.model_validate({**shared, "title": title, "plan": plan, "idempotency_key": idempotency_key})
         return answer((await scope.create(plans.todos, caller, [new]))[0], known=GIVEN)
     if len(steps) * len(to_json(shared)) > limits.BULK.bytes:
         raise TooLarge("the shared arguments are too large to copy into every step", field="payload")
     steps = [shared | {key: value for key, value in step.items() if value is not None} for step in steps]
     steps = [step if step["after"] else step | {"after": shared["after"]} for step in steps]
-    plan = NewPlan.model_validate({"title": title, "steps": steps, "key": idempotency_key, "notify": notify})
-    return answer(await plans.create(caller, plan), known=GIVEN)
+    if plan:
+        return answer(await plans.add_steps(caller, plan, NewSteps.model_validate({"steps": steps})), known=GIVEN)
+    new_plan = NewPlan.model_validate({"title": title, "steps": steps, "key": idempotency_key, "notify": notify})
+    return answer(await plans.create(caller, new_plan), known=GIVEN)
 
 
 async def get_todo(

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from postroom.core.db import Change, Transaction
+from postroom.core.plans import TASK
 from postroom.core.text import printable
 from postroom.core.work import Work
 from postroom.mail.messages.model import NewMessage
@@ -97,9 +98,14 @@ async def _notify(id: str, results: Sequence[PlanResult] | None, tx: Transaction
     await tx.run("plans.set_notified", id=id, state=plan.state)
     if plan.state in ("running", *notified):
         return []
+    recipient = plan.created_by
+    if stored.task and (leads := await store.ids("assignee", id=id, ref=TASK)):
+        if plan.state == "done":  # the lead has just finished it
+            return []
+        [recipient] = leads
     counts = ", ".join(f"{count} {status}" for status, count in sorted(plan.counts.items()))
     body = f"The plan {id} {NEWS[plan.state]}. Steps: {counts}.\n{plan.title}"
     body += _describe_results(results, id) if results and plan.state == "done" else await _describe_verdicts(tx, id)
     return await MessageStore(tx).send(
-        NewMessage(recipient=plan.created_by, kind="status.update", body=body, correlation_id=id)
+        NewMessage(recipient=recipient, kind="status.update", body=body, correlation_id=id)
     )

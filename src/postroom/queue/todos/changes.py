@@ -6,7 +6,7 @@ from postroom.core.db import Row
 from postroom.core.ids import new_id
 from postroom.queue.todos import metrics
 from postroom.queue.todos.model import MergeState, Todo
-from postroom.queue.todos.requests import Completion, Outcome
+from postroom.queue.todos.requests import Completion, Outcome, TakenBack
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
@@ -41,6 +41,18 @@ class TodoChanges:
         store = TodoStore(self.tx)
         changed = await (store.ask([outcome]) if outcome.outcome == "asked" else store.release([outcome]))
         return await self._report_ending(changed, outcome)
+
+    async def wait_for_more(self, id: str, after: Collection[str], *, by: str) -> None:
+        """Give an unfinished todo further predecessors. If it is claimed, it is released, and loses no attempt."""
+        store = TodoStore(self.tx)
+        [todo] = await store.load([id])
+        if todo.state == "claimed" and todo.lease_id:
+            kind = Outcome if todo.owner == by else TakenBack
+            note = f"it waits for the steps that {by} has added"
+            await store.release([kind(id=id, lease_id=todo.lease_id, outcome="released", note=note)])
+        rows = [{"todo_id": id, "after_id": other, "on_failure": "hold", "wait_for": "merge"} for other in after]
+        await self.tx.run("dependencies.add", rows=rows)
+        await self._report(await self.tx.run("dependencies.block", id=id))
 
     async def dismiss_before(self, id: str, *, subject: str, note: str) -> bool:
         """Take a subject's dead letters that are older than a todo off the list of problems."""

@@ -64,7 +64,13 @@ class Dependencies:
         check_graph(after)
         await self.mark(set().union(*after.values()) - dependents.keys())
         rows = [
-            {"todo_id": id, "after_id": each, "on_failure": todo.on_failure, "wait_for": todo.wait_for}
+            {
+                "todo_id": id,
+                "after_id": each,
+                "on_failure": todo.on_failure,
+                "wait_for": todo.wait_for,
+                "revises": each == todo.revises,
+            }
             for id, todo in dependents.items()
             for each in after[id]
         ]

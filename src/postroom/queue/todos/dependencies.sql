@@ -11,8 +11,16 @@ where id in (select id from todos where id {in ids} order by id {for update})
 returning id;
 
 -- name: add
-insert into dependencies (todo_id, after_id, on_failure, wait_for)
-select todo_id, after_id, on_failure, wait_for from {rows: todo_id text, after_id text, on_failure text, wait_for text};
+insert into dependencies (todo_id, after_id, on_failure, wait_for, revises)
+select todo_id, after_id, on_failure, wait_for, coalesce(revises, false)
+from {rows: todo_id text, after_id text, on_failure text, wait_for text, revises boolean};
+
+-- name: block
+-- For a todo that has got further predecessors. `unblock` follows in the same transaction.
+update todos
+set state = 'pending', blocked = 'dependency', available_at = 253370764800000, lease_id = null, updated_at = {now}
+where id = :id and state in ('pending', 'failed') and reason is null
+returning id, queue, state, owner;
 
 -- name: affected
 -- The linked ones among these todos, and their dependents.

@@ -7,6 +7,7 @@ from dataclasses import replace
 from postroom.core.check_requests import Handover, Lineage
 from postroom.core.db import Database, Transaction
 from postroom.core.graph import find_reachable
+from postroom.core.plans import PlanStart
 from postroom.core.work import Checkout, Work
 
 
@@ -14,7 +15,10 @@ async def read_lineage(db: Database | Transaction, todo_id: str, *, accepts_fork
     """A runner `accepts_forks`, since it confines their code. A check in a terminal has the user's rights."""
     ancestors = {id for (id,) in await db.run("lineage.ancestors", todo_id=todo_id)}
     plans = await db.run("lineage.plan", todo_id=todo_id)
-    ref, checkout, is_last_step = plans[0] if plans else ("", None, False)
+    ref, plan_id, title, checkout, start, is_last_step = plans[0] if plans else ("", None, "", None, "", False)
+    plan_start = PlanStart(**json.loads(start)) if start else None
+    origin = Checkout(**json.loads(checkout)) if checkout else None
+    revised = {id for (id,) in await db.run("lineage.revised", todo_id=todo_id)}
     ids = sorted(ancestors)
     if plans:
         ids += [id for (id,) in await db.run("lineage.follow_ups", ids=ids) if id not in ancestors]
@@ -31,7 +35,14 @@ async def read_lineage(db: Database | Transaction, todo_id: str, *, accepts_fork
         if not is_trusted and work.commit and work.verdict != "unchanged":
             work = replace(work, unapproved=[id])
         handovers.append(
-            Handover(todo_id=id, is_trusted=bool(is_trusted), work=work, name=name, is_merged=bool(is_merged))
+            Handover(
+                todo_id=id,
+                is_trusted=bool(is_trusted),
+                work=work,
+                name=name,
+                is_merged=bool(is_merged),
+                is_revised=id in revised,
+            )
         )
     handovers = _withhold(_mark_merged(handovers, after), after)
     return Lineage(
@@ -39,7 +50,11 @@ async def read_lineage(db: Database | Transaction, todo_id: str, *, accepts_fork
         predecessors=[handover for handover in handovers if handover.todo_id in ancestors],
         follow_ups=[handover for handover in handovers if handover.todo_id not in ancestors],
         after=after,
-        origin=Checkout(**json.loads(checkout)) if checkout else None,
+        origin=plan_start.checkout if plan_start else origin,
+        plan_id=plan_id,
+        plan_title=title,
+        plan_start=plan_start,
+        awaits_start=start is None,
         is_last_step=bool(is_last_step),
     )
 

@@ -22,6 +22,10 @@ select id from later;
 -- name: ancestors
 {lineage.ancestors};
 
+-- name: revised
+select after_id from dependencies
+where todo_id = :todo_id and revises;
+
 -- name: edges
 select todo_id, after_id from dependencies
 where todo_id {in ids};
@@ -47,10 +51,11 @@ where (
 );
 
 -- name: plan
--- The todo's ref, the creator's checkout, and whether the todo comes after all other steps.
-select ref, checkout, not exists (
+-- The todo's ref, its plan, and whether the todo comes after all other steps.
+select ref, plans.id, case when trusted then title else '' end, checkout, start, not exists (
   select 1 from plan_steps as other
   where other.plan_id = plans.id and other.todo_id <> :todo_id and other.todo_id not in ({lineage.ancestors})
+    and coalesce((select reason from todos where id = other.todo_id), '') <> 'cancelled'
 )
 from plan_steps
 join plans on plans.id = plan_id

@@ -73,10 +73,18 @@ class NewTodo(Content):
     ] = ()
     on_failure: Annotated[OnFailure, Field(description="What happens to it if one of those fails for good.")] = "hold"
     wait_for: Annotated[WaitFor, Field(description="Whether their pull requests must be merged too.")] = "merge"
+    plan: Annotated[Id, Field(description="The plan that it joins. Its last step then waits for it.")] | None = None
+    revises: Annotated[Id, Field(description="A predecessor whose work it is meant to change.")] | None = None
     subject: Subject | None = None
     trusted: Annotated[bool, Field(description="False makes runners wait for approval.")] = True
     delay_s: Delay = 0
     available_at: Annotated[GivenTime, Field(description="The earliest time to claim it.")] | None = None
+
+    def including_revised(self) -> Self:
+        """Return the todo with the one that it revises among its predecessors."""
+        if self.revises is None or self.revises in self.after:
+            return self
+        return self.model_copy(update={"after": (*self.after, self.revises)})
 
 
 @dataclass(kw_only=True, slots=True)

@@ -63,8 +63,10 @@ class Todos:
             self.store, self.reader, self.claims, self.chunks, self.queues, partial(propose, self) if propose else None
         )
         self.after_claim = after_claim
-        """Awaited before the caller gets its todos, and told whether it had them already."""
+        """Awaited before the caller gets its todos, and told whether it had them already. It may refuse them."""
         self.brief_step = brief_step
+        self.create_steps: Callable[[TodoTransaction, Caller, Sequence[Draft]], Awaitable[list[Created]]] | None = None
+        """Takes the place of `create_in` for todos that may join a plan."""
 
     def observe(self, observer: Observer) -> None:
         """Call an observer inside each transaction that makes one of its transitions."""
@@ -112,14 +114,19 @@ class Todos:
         self, caller: Caller, new: Sequence[NewTodo], source: str | None, event_id: str | None
     ) -> list[Created]:
         names = {todo.queue for todo in new}
+        is_linked = any(todo.after or todo.plan or todo.revises for todo in new)
+        if is_linked:
+            new = [todo.including_revised() for todo in new]
         await self.check_new(caller, new)
         await self.add_queues(names)
         drafts = [
             Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id, repository=caller.repository)
             for todo in new
         ]
+        if is_linked and (create_steps := self.create_steps):
+            return await self.transaction(lambda tx: create_steps(tx, caller, drafts))
         created: list[Created] = []
-        if not (any(todo.after for todo in new) or self.transitions.is_observed("created", names)):
+        if not (is_linked or self.transitions.is_observed("created", names)):
             created = [await self.create_one(drafts[0])] if len(drafts) == 1 else await self.store.try_insert(drafts)
             await self.transitions.announce([each.todo for each in created if each.is_inserted])
         return created or await self.transaction(lambda tx: self.create_in(tx, drafts))
@@ -217,9 +224,17 @@ class Todos:
                 await self.brief_step(caller, todo)
 
     async def _after_claim(self, caller: Caller, claimed: Sequence[Todo], *, is_repeated: bool = False) -> None:
-        if claimed and self.after_claim:
+        if not (claimed and self.after_claim):
+            return
+        try:
             with suppress(Unavailable):  # the claim is stored, so the caller has to get it
                 await self.after_claim(caller, claimed, is_repeated)
+        except Conflict as refusal:
+            note = str(refusal)
+            await self.claims.end(
+                [Outcome(id=todo.id, lease_id=todo.lease_id or "", outcome="released", note=note) for todo in claimed]
+            )
+            raise
 
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""

@@ -80,6 +80,9 @@ async def create_in_transaction(
 
 
 async def _create(tx: CallersTransaction, todos: Todos, caller: Caller, new: list[NewTodo]) -> list[Created]:
+    if any(todo.plan for todo in new):  # its last step might have to be taken from an agent, who would not be told
+        raise Invalid("a todo cannot join a plan inside your own transaction", field="plan")
+    new = [todo.including_revised() for todo in new]
     await todos.check_new(caller, new, tx)
     queues = sorted({todo.queue for todo in new})
     await tx.run("embedded.add_queues", rows=[{"name": name} for name in queues])

@@ -6,13 +6,13 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 
+from postroom.forges.accounts import has_name
 from postroom.forges.errors import Missing, Permanent
 from postroom.forges.model import Action, Activity, PullRequest, Verdict
 from postroom.sources.arrival import Arrival
 from postroom.sources.model import Code, Facts, IssueState, Provenance
 from postroom.sources.polling.model import Poll
 from postroom.sources.providers.provider import MAX_PROSE, first_line
-from postroom.sources.trust import has_name
 
 TIMESTAMP_STEP = timedelta(seconds=1)
 COMMENTS = (Action.COMMENT, Action.COMMENT_EDITED)

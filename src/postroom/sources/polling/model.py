@@ -3,10 +3,10 @@
 from dataclasses import dataclass, field
 
 from postroom.core.fields import Time
+from postroom.forges.feedback import is_trusted
 from postroom.forges.forge import Forge
 from postroom.forges.model import Activity, Issue
 from postroom.forges.tracker import Tracker
-from postroom.sources.model import Provenance
 from postroom.sources.settings import Source
 
 
@@ -65,8 +65,7 @@ class Poll:
     async def trusts(self, account: str) -> bool:
         """Return whether an account is in `trusted_authors` or has write access."""
         if account not in self._trusted:
-            is_listed = self.source.trust.trusts_actor(Provenance(is_public=True, actor=account))
-            self._trusted[account] = is_listed or (bool(account) and await self.tracker.can_write(account))
+            self._trusted[account] = await is_trusted(self.tracker, account, self.source.trust.authors or ())
         return self._trusted[account]
 
     async def trusts_text(self, issue: Issue) -> bool:

@@ -7,11 +7,11 @@ from dataclasses import dataclass, field
 from postroom.core.db.engine import LIMIT_S
 from postroom.errors import Unavailable
 from postroom.forges.errors import BadToken, Denied, ForgeError, Moved, Permanent, RateLimited, Temporary
+from postroom.forges.feedback import is_own
 from postroom.forges.forge import Forge
 from postroom.forges.model import Changes, Quota
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
-from postroom.sources.issues import is_own
 from postroom.sources.owner import IssueOwner
 from postroom.sources.polling.events import read_events
 from postroom.sources.polling.model import Poll, Position

@@ -26,9 +26,11 @@ from postroom.terminal.checker.jobs import Jobs, describe_error
 from postroom.terminal.checker.known import describe_check
 from postroom.terminal.checker.launch import Launch
 from postroom.terminal.checker.leftovers import inspect_start
+from postroom.terminal.checker.membership import Membership
 from postroom.terminal.checker.neighbours import warn_of_neighbours
 from postroom.terminal.checker.outdated import add_what_is_missing
 from postroom.terminal.checker.replies import add_reply, send_back_for_merge
+from postroom.terminal.checker.reuse import find_earlier_pass
 from postroom.terminal.checker.submission import Submission
 
 _EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
@@ -47,6 +49,7 @@ class Answers:
         self._connection = connection
         self._jobs = jobs
         self._find_folder = find_folder
+        self._membership = Membership(launch, connection)
         self._answered: set[str] = set()
         self._shown: dict[str, CheckProgress | None] = {}
         self.submissions: dict[str, Submission] = {}
@@ -86,28 +89,36 @@ class Answers:
     def _record_start(self, request: CheckRequest) -> None:
         try:
             folder = self._find_folder(request.directory)
-            start = folder.read_files()
+            request = self._membership.add_start(request, folder)
+            if refusal := self._membership.find_refusal(request, folder):
+                self._connection.record_start(request.id, replace(folder.read_files(), refusal=refusal))
+                return
+            log = self._open_log(folder)
+            folder.fetch_predecessors(request)  # so that they can be merged
+            arrival = self._membership.enter(request, folder, log.read())
+            start = replace(folder.read_files(), warnings=arrival.warnings if arrival else [])
         except OSError:
             logger.exception("%s has no recorded start, so it is measured from the agent's launch", request.todo_id)
             return
         try:
             claim = Claim(todo_id=request.todo_id, commit=start.commit, ignored=list_ignored(folder.git))
-            log = self._open_log(folder)
-            log.add(claim)
-            folder.fetch_predecessors(request)  # so that the claim's command can merge them
-            is_done_here = partial(self._connection.is_done_in, str(folder.root))
-            start = inspect_start(folder.git, request, start, log.read(), is_done_here)
-            start = add_what_is_missing(folder.git, request, start)
+            if arrival:
+                is_clean = arrival.is_clean and start.commit == start.head
+                log.add(replace(claim, plan_id=request.plan_id, is_clean=is_clean))
+            else:
+                log.add(claim)
+                is_done_here = partial(self._connection.is_done_in, str(folder.root))
+                start = inspect_start(folder.git, request, start, log.read(), is_done_here)
+                start = add_what_is_missing(folder.git, request, start)
             start = replace(start, check=describe_check(self._launch, folder.git, start.commit))
         except OSError:
             logger.exception("the start of %s is recorded, but its warnings may be incomplete", request.todo_id)
         self._connection.record_start(request.id, start)
 
-    def _submit(self, request: CheckRequest) -> Submission:
-        launch = self._launch
-        folder = self._find_folder(request.directory)
-        at_launch = Start(commit=launch.head, head=launch.head, time=launch.time)
-        return folder.submit(request, at_launch, self._open_log(folder).read())
+    def _submit(self, request: CheckRequest, folder: AgentFolder, *, is_moved: bool) -> Submission:
+        commit = request.plan_start.commit if is_moved and request.plan_start else self._launch.head
+        at_launch = Start(commit=commit, head=commit, time=self._launch.time)
+        return folder.submit(request, at_launch, self._open_log(folder).read(), is_moved=is_moved)
 
     def _open_log(self, folder: AgentFolder) -> ClaimLog:
         return ClaimLog(Path(self._launch.sandbox.data), folder.root)
@@ -116,7 +127,13 @@ class Answers:
         """Return None while the check runs."""
         launch = self._launch
         if request.id not in self.submissions:
-            self.submissions[request.id] = self._submit(request)
+            folder = self._find_folder(request.directory)
+            worktree = self._membership.find_worktree(request, folder)
+            if conflict := worktree.conclude_merge() if worktree else "":
+                work = replace(work, verdict="incomplete", summary="a further merge has conflicts")
+                topic = f"conflict:{folder.git.resolve('MERGE_HEAD')}"
+                return _as_json(Judgement(work, is_refused=True, text=f"{conflict}.", topics=[topic]))
+            self.submissions[request.id] = self._submit(request, folder, is_moved=bool(worktree))
         submission = self.submissions[request.id]
         work = replace(
             work,
@@ -135,7 +152,9 @@ class Answers:
         completion = Completion(work=work, name=name, result=request.result, told=request.told)
         if refusal := send_back_for_merge(submission, completion):
             return _as_json(refusal)
-        result = self._jobs.result_of(submission)
+        is_new = request.id not in self._shown
+        result = find_earlier_pass(self._connection, request, submission, work) if is_new else None
+        result = result or self._jobs.result_of(submission)
         if result is None:
             progress = self._jobs.progress_of(submission)
             if (request.id, progress) not in self._shown.items():  # a person may accept these files before the verdict
@@ -157,6 +176,8 @@ class Answers:
         judgement = add_reply(judge_step(submission, result, completion), submission, result, completion)
         if is_outdated:
             judgement = judgement._replace(text=_OUT_OF_DATE.format(revision=work.revision) + judgement.text)
+        if request.kind == "completion" and not judgement.is_refused:
+            judgement = judgement._replace(work=self._hand_over(request, submission, judgement.work))
         git = Repository(submission.root)
         findings = [asdict(finding) for finding in judgement.findings]
         report: dict[str, Any] = {"findings": findings, "base": submission.reported_base.commit}
@@ -165,6 +186,14 @@ class Answers:
             diff = compare(git, submission.reported_base.commit, submission.commit, MAX_SHOWN_BYTES)
             report |= {"diff": redactor.text(diff.patch), "is_diff_cut": diff.truncated}
         return _as_json(judgement) | {"report": report, "is_outdated": is_outdated}
+
+    def _hand_over(self, request: CheckRequest, submission: Submission, work: Work) -> Work:
+        """Return accepted work with the branch that has it from now on."""
+        with warn_on_error(__name__, "the work is handed over, but on no branch"):
+            worktree = self._membership.find_worktree(request, self._find_folder(str(submission.root)))
+            if worktree and (branch := worktree.hand_over(submission.commit, head=submission.head)):
+                return replace(work, branch=branch, is_uncommitted=False)
+        return work
 
 
 def _as_json(judgement: Judgement) -> dict[str, Any]:

@@ -12,6 +12,7 @@ from postroom.checking.steps.step import START, find_plan_base
 from postroom.checking.verify.evidence.model import Base
 from postroom.checking.verify.outcome import CannotCheck
 from postroom.core.check_requests import CheckRequest, Start
+from postroom.core.plans import PlanStart
 from postroom.core.work import Checkout
 from postroom.git.inclusion import has_changes_of, keeps_files
 from postroom.git.merging import join_commits
@@ -21,6 +22,8 @@ HANDED_OVER = "refs/postroom/work"
 """Has the last submitted commit of each todo, which also keeps uncommitted work from git's garbage collection."""
 BASES = "refs/postroom/base"
 """Has the commits from which those changes are measured, where Postroom has had to make one."""
+KEPT = "refs/postroom/kept"
+"""Has, by agent and todo, the work that was not handed over when a worktree was moved to another step."""
 PLAN_START = "the plan's starting commit"
 
 
@@ -31,7 +34,11 @@ class DefaultBranch(NamedTuple):
     """Each is "" if there is no such branch."""
 
     @classmethod
-    def read(cls, git: Repository) -> "DefaultBranch":
+    def read(cls, git: Repository, plan: PlanStart | None = None) -> "DefaultBranch":
+        """The target of a plan takes the default branch's place."""
+        if plan and plan.target:
+            remote_tip = git.resolve(f"refs/remotes/{plan.remote}/{plan.target}") if plan.remote else ""
+            return cls(plan.target, remote_tip, git.resolve(f"refs/heads/{plan.target}"))
         with suppress(CannotCheck):  # a repository need not have one
             default = find_default_base(git, None)
             name = default.name.rpartition("/")[2]
@@ -49,7 +56,7 @@ class Bases:
         self._request = request
         self._files = files
         self._starts = starts
-        self._default = DefaultBranch.read(git)
+        self._default = DefaultBranch.read(git, request.plan_start)
         self._start = replace(start, commit=self._find_base_of(start))
         self._follows_start = git.contains(files.head, self._start.head)
 
@@ -87,7 +94,8 @@ class Bases:
 
         local_tip = self._start.head if self._start.branch == self._default.name else self._default.local_tip
         forks = []
-        for tip in filter(None, (self._default.remote_tip, local_tip)):
+        merges = self._request.plan_start.merges.values() if self._request.plan_start else ()
+        for tip in filter(None, (self._default.remote_tip, local_tip, *filter(git.resolve, merges))):
             fork = git.query("merge-base", commit, tip)
             has_own_commits = fork == self._files.head != self._start.head
             if fork and not has_own_commits:

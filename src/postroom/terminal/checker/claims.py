@@ -3,7 +3,7 @@
 import json
 import time
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from itertools import pairwise
 from pathlib import Path
 
@@ -22,6 +22,10 @@ class Claim:
     commit: str
     ignored: list[str]
     """The outermost paths that git ignores."""
+    plan_id: str | None = None
+    """Set if the worktree was moved to that plan."""
+    is_clean: bool = False
+    """The commit has nothing but the plan's start and the earlier steps."""
     time: int = 0
     """In seconds since 1970. It is stored as the name of the file."""
 
@@ -34,7 +38,8 @@ class ClaimLog:
 
     def add(self, claim: Claim) -> None:
         self._folder.mkdir(0o700, parents=True, exist_ok=True)
-        values = {"todo_id": claim.todo_id, "commit": claim.commit, "ignored": claim.ignored}
+        values = asdict(claim)
+        del values["time"]
         write_atomically(self._folder / f"{time.time_ns()}.json", json.dumps(values))
         for file in self._folder.glob("*.json"):
             if int(file.stem) / 1e9 < time.time() - KEEP_S:

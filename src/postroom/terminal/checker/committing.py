@@ -27,16 +27,22 @@ def commit_files(git: Repository, tree: str, parents: list[str], request: CheckR
         warnings.append(
             f"Postroom commits the uncommitted files without git's hooks, so no {hooks[0]} hook has seen them"
         )
-    if request.kind == "completion" and git.is_set("commit.gpgsign"):
+    committed = commit_as_user(git, tree, parents, message, agent=request.agent, signs=request.kind == "completion")
+    return Committed(committed.commit, [*warnings, *committed.warnings])
+
+
+def commit_as_user(
+    git: Repository, tree: str, parents: list[str], message: str, *, agent: str, signs: bool
+) -> Committed:
+    if signs and git.is_set("commit.gpgsign"):
         committer = Committer(git, Authorship())
-        commit = committer.commit(
-            tree, parents, message, author=None, date=f"@{int(time.time())} {time.strftime('%z')}"
-        )
-        return Committed(commit, [*warnings, _UNSIGNED] if committer.notes else warnings)
+        date = f"@{int(time.time())} {time.strftime('%z')}"
+        commit = committer.commit(tree, parents, message, author=None, date=date)
+        return Committed(commit, [_UNSIGNED] if committer.notes else [])
     try:
-        return Committed(git.commit(tree, parents, message), warnings)
+        return Committed(git.commit(tree, parents, message), [])
     except GitError:  # git does not know the user's name
-        return Committed(git.by(request.agent).commit(tree, parents, message), warnings)
+        return Committed(git.by(agent).commit(tree, parents, message), [])
 
 
 def _list_hooks(git: Repository) -> list[str]:

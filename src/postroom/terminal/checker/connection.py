@@ -10,6 +10,7 @@ from postroom.checking.local_copy.settings import read_secret_files
 from postroom.checking.verify.outcome import CannotCheck
 from postroom.core.check_requests import Duties, Start
 from postroom.core.files import warn_on_error
+from postroom.core.plans import PlanStart
 from postroom.core.redaction import Redactor
 from postroom.core.text import clean
 from postroom.core.version import call_internal
@@ -59,6 +60,14 @@ class Connection:
         except NotFound:
             return True
         return bool(todo["state"] == "done" and todo["work"] and todo["work"]["directory"] == directory)
+
+    def fix_start(self, plan_id: str, start: PlanStart) -> PlanStart | None:
+        """Return the plan's start. Another checker may just have fixed it."""
+        stored = self._call("PUT", f"/v1/plans/{plan_id}/start", asdict(start))
+        return PlanStart(**stored) if stored else None
+
+    def read_report(self, todo_id: str) -> dict[str, Any]:
+        return dict(self._call("GET", f"/v1/todos/{quote(todo_id, safe='')}/report"))
 
     def list_agents(self) -> list[dict[str, Any]]:
         return list(self._call("GET", "/v1/agents"))

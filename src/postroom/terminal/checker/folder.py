@@ -27,6 +27,7 @@ from postroom.terminal.checker.claims import Claim, find_first, list_attempts
 from postroom.terminal.checker.committing import commit_files
 from postroom.terminal.checker.dependencies import describe_installs
 from postroom.terminal.checker.leftovers import warn_at_completion
+from postroom.terminal.checker.merges import list_merges
 from postroom.terminal.checker.secrecy import commit_without_secrets
 from postroom.terminal.checker.submission import Submission
 
@@ -58,8 +59,13 @@ class AgentFolder:
         """Return a commit of this folder, to be compared with itself."""
         return self._describe(replace(self._read_head(), commit=commit), Base(commit, START))
 
-    def submit(self, request: CheckRequest, launch: Start, claims: Sequence[Claim] = ()) -> Submission:
-        """Return the files as they are now. Without a recorded start, the work began at the agent's `launch`."""
+    def submit(
+        self, request: CheckRequest, launch: Start, claims: Sequence[Claim] = (), *, is_moved: bool = False
+    ) -> Submission:
+        """Return the files as they are now. Without a recorded start, the work began at the agent's `launch`.
+
+        A folder that `is_moved` from step to step has no work of other todos.
+        """
         git = self.git
         starts = [start for start in request.starts if git.resolve(start.commit)] or [launch]
         start = next((start for start in starts if start.directory == str(self.root)), starts[0])
@@ -73,14 +79,15 @@ class AgentFolder:
         bases = Bases(git, request, files, starts, start)
         plan_base = bases.find_plan_base()
         kept = bases.find_kept_start()
+        lineage = replace(request, predecessors=[*request.predecessors, *list_merges(git, request)])
         step = read_step(
             git,
-            request if plan_base else replace(request, is_last_step=False),
+            lineage if plan_base else replace(lineage, is_last_step=False),
             repository=self.repository,
             commit=files.commit,
             plan_base=plan_base or Base(start.head, START),
             beginnings=[*bases.find_forks(), *kept],
-            attempts=list_attempts(claims, request.todo_id),
+            attempts=() if is_moved else list_attempts(claims, request.todo_id),
             drafts=self._list_drafts(request, starts),
         )
         if not step.is_whole_plan:

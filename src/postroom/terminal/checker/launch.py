@@ -29,6 +29,8 @@ from postroom.sandbox.variables import restore_dyld
 if TYPE_CHECKING:
     from postroom.core.settings import Settings
 
+MEMBER_VARIABLE = "POSTROOM_TEAM_MEMBER"
+"""`postroom team start` sets this for the `postroom run` of each member."""
 CHECKER_MODULE = "postroom.terminal.checker.process"
 TIMEOUT_S = 60
 FIRST_RUN_LIMIT_S = 4 * 3600
@@ -47,6 +49,8 @@ class CheckOptions:
     """`--prepare` with the agent's own values, if it has a worktree in which to run that."""
     checks_start: bool = True
     """Run the command at once. In a team, only the lead does that."""
+    is_member: bool = False
+    """The agent belongs to a team, so its worktree follows the plans of its steps."""
     confinement: Confinement = field(default_factory=Confinement)
     has_users_files: bool = False
     """Whether the agent starts in the user's own folder, or in a new worktree with the user's commit."""

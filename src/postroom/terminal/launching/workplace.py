@@ -26,7 +26,7 @@ from postroom.sandbox.allowances import Allowances
 from postroom.sandbox.needs import Needs
 from postroom.terminal.checker import without_tests
 from postroom.terminal.checker.forecast import find_problem
-from postroom.terminal.checker.launch import CheckOptions, Launch, require_repository, start_checker
+from postroom.terminal.checker.launch import MEMBER_VARIABLE, CheckOptions, Launch, require_repository, start_checker
 from postroom.terminal.checker.neighbours import warn_of_neighbours
 from postroom.terminal.checker.sandbox_consent import choose_sandbox
 from postroom.terminal.checker.track_record import TrackRecord
@@ -73,7 +73,11 @@ class Workplace:
             without_tests.ask_once(self._git, yes=yes)
             limit_s = math.ceil(timeout_s) if timeout_s else None
             self._options = CheckOptions(
-                command=check.strip(), timeout_s=limit_s, checks_turns=checks_turns, checks_start=checks_start
+                command=check.strip(),
+                timeout_s=limit_s,
+                checks_turns=checks_turns,
+                checks_start=checks_start,
+                is_member=bool(os.environ.pop(MEMBER_VARIABLE, "")) and has_worktree,
             )
         self._settings = settings
         self._variables: dict[str, str] = {}
@@ -172,7 +176,7 @@ class Workplace:
         )
         copies = [replace(database, is_source_own=True) for database in databases.databases]
         copies = [replace(copy, source=copy.name_for(owner)) if copy.source else copy for copy in copies]
-        self._confinement = replace(self._confinement, databases=copies)
+        self._confinement = replace(self._confinement, databases=copies, originals=self._confinement.databases)
 
     def _enter_worktree(self, name: str) -> None:
         from postroom.checking.local_copy.variables import variables_for_worktree

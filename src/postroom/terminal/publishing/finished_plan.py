@@ -1,18 +1,18 @@
 """Ask the daemon what a plan has left in this clone."""
 
 import os
-import re
 import shlex
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from postroom.core.markdown import describe_result
+from postroom.core.plans import PlanPull, PlanStart
 from postroom.core.request import call
 from postroom.core.version import require_same_daemon
 from postroom.core.work import Work, command_to_approve
 from postroom.errors import Conflict, NotFound
 from postroom.git.repository import GitError, Repository
-from postroom.programs.markdown import describe_result
 
 MAX_SEARCHED_PLANS = 100
 
@@ -29,7 +29,14 @@ class FinishedPlan:
     id: str
     title: str
     summary: str
-    """The last step's result."""
+    """The results of its last step, and of each revision."""
+    changes: str = ""
+    """The results since the pull request was last published."""
+    task: str = ""
+    start: PlanStart | None = None
+    pull_request: PlanPull | None = None
+    step: str = ""
+    """The id of the step whose check is the plan's report."""
     steps: list[Step]
     commit: str
     work: Work
@@ -46,10 +53,14 @@ class FinishedPlan:
         return [work for work in works if work.commit and work.repository == self.work.repository]
 
 
-def read_plan(git: Repository, id: str | None) -> FinishedPlan:
-    """Return a plan, by default the clone's newest. Raise PostroomError if it has nothing to publish here."""
+def find_plan(git: Repository, id: str | None) -> dict[str, Any]:
+    """Return a plan, by default the clone's newest."""
     require_same_daemon()
-    plan = _find_newest(git) if id is None else _get_plan(id)
+    return dict(_find_newest(git) if id is None else _get_plan(id))
+
+
+def read_plan(git: Repository, plan: dict[str, Any]) -> FinishedPlan:
+    """Raise PostroomError if a plan has nothing to publish here."""
     result = _choose_result(git, plan)
     steps = {step["id"]: Step(step["title"], step["work"] and Work.from_json(step["work"])) for step in plan["steps"]}
     work = steps[result["step"]].work
@@ -58,10 +69,18 @@ def read_plan(git: Repository, id: str | None) -> FinishedPlan:
         findings = call("GET", f"/v1/runs/{work.run_id}")["evidence"]
     else:
         findings = call("GET", f"/v1/todos/{result['step']}/report")["findings"]
+    pull = PlanPull(**plan["pull_request"]) if plan["pull_request"] else None
+    summaries = _read_summaries(plan["steps"], result["step"])
+    published = list(summaries).index(pull.step) + 1 if pull and pull.step in summaries else 0
     finished = FinishedPlan(
         id=plan["id"],
         title=plan["title"],
-        summary=_read_summary(plan["steps"], result["step"]),
+        summary="\n\n".join(filter(None, summaries.values())),
+        changes="\n\n".join(filter(None, list(summaries.values())[published:])),
+        task=plan["task"] or "",
+        start=PlanStart(**plan["start"]) if plan["start"] else None,
+        pull_request=pull,
+        step=result["step"],
         steps=list(steps.values()),
         commit=result["commit"],
         work=work,
@@ -71,12 +90,6 @@ def read_plan(git: Repository, id: str | None) -> FinishedPlan:
     )
     _refuse_foreign_code(git, finished.works, finished.commit)
     return finished
-
-
-def name_branch(title: str, id: str) -> str:
-    """Return the name of a plan's own branch."""
-    words = re.findall(r"[a-z0-9]+", f"{title[:40]} {id[-6:]}".lower())
-    return "postroom/plan-" + "-".join(words)
 
 
 def _get_plan(id: str) -> Any:
@@ -119,13 +132,19 @@ def _choose_result(git: Repository, plan: dict[str, Any]) -> Any:
     raise NotFound(f"this clone lacks the commit {results[0]['commit'][:12]} of {name}", hint=hint)
 
 
-def _read_summary(steps: list[dict[str, Any]], checked_id: str) -> str:
-    """The step that sums the plan up may have left no commit."""
-    earlier = {id for step in steps for id in step["after"]}
+def find_last_step(steps: list[dict[str, Any]]) -> dict[str, Any]:
+    wanted = [step for step in steps if step["status"] != "cancelled"] or steps
+    earlier = {id for step in wanted for id in step["after"]}
+    return [step for step in wanted if step["id"] not in earlier][-1]
+
+
+def _read_summaries(steps: list[dict[str, Any]], checked_id: str) -> dict[str, str]:
+    """Return the result of each step that was once the last, oldest first. It may have left no commit."""
     last_id = checked_id
-    if checked_id in earlier:
-        last_id = [step["id"] for step in steps if step["id"] not in earlier][-1]
-    return describe_result(call("GET", f"/v1/todos/{last_id}")["result"])
+    if any(checked_id in step["after"] for step in steps):
+        last_id = find_last_step(steps)["id"]
+    ids = [step["id"] for step in steps if step["work"] and step["work"]["is_whole_plan"] and step["id"] != last_id]
+    return {id: describe_result(call("GET", f"/v1/todos/{id}")["result"]) for id in [*ids, last_id]}
 
 
 def _refuse_foreign_code(git: Repository, works: list[Work], commit: str) -> None:

@@ -7,7 +7,7 @@ from urllib.parse import quote, urlencode
 
 from postroom.forges import description
 from postroom.forges.connect import connect
-from postroom.forges.errors import RateLimited, Temporary
+from postroom.forges.errors import RateLimited, Rejected, Temporary
 from postroom.forges.forge import Forge
 from postroom.forges.model import Location, PullRequest
 from postroom.terminal.publishing.remote import RETRY_PAUSES_S
@@ -20,11 +20,11 @@ POLL_S = 0.5
 
 def link_to_new_pull(location: Location, *, branch: str, base: str) -> str:
     """Return the page on which a person opens the pull request."""
-    repository = f"{location.url}/{location.repository}"
     if location.kind == "gitlab":
         query = urlencode({"merge_request[source_branch]": branch, "merge_request[target_branch]": base})
-        return f"{repository}/-/merge_requests/new?{query}"
-    return f"{repository}/compare/{quote(base)}...{quote(branch)}?expand=1"
+        return f"{location.url}/{location.fork or location.repository}/-/merge_requests/new?{query}"
+    owner = f"{location.fork.partition('/')[0]}:" if location.fork else ""
+    return f"{location.url}/{location.repository}/compare/{quote(base)}...{owner}{quote(branch)}?expand=1"
 
 
 class PullRequests:
@@ -37,6 +37,20 @@ class PullRequests:
     async def find(self, branch: str) -> PullRequest | None:
         async with connect(self._location, self._token) as forge:
             return await forge.find_pull_request(branch, include_closed=True)
+
+    async def has_fork(self) -> bool:
+        """Whether the location's `fork` really is one."""
+        async with connect(self._location, self._token) as forge:
+            try:
+                await forge.push_target(await forge.repository())
+            except Rejected:
+                return False
+        return True
+
+    async def comment_once(self, pull: PullRequest, text: str, *, marker: str) -> None:
+        async with connect(self._location, self._token) as forge:
+            if not await forge.find_comment(pull.ref, marker):
+                await forge.create_comment(pull.ref, text, marker=marker)
 
     async def open(self, proposal: Proposal, *, branch: str, base: str, draft: bool, attempt: Path) -> PullRequest:
         """Gitea accepts two equal requests at once, so the file `attempt` says when one was sent without an answer."""

@@ -8,13 +8,14 @@ from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.reporting.markdown import render
 from postroom.checking.verify.reporting.summary import MARKS, list_lines
 from postroom.core.listing import some_of
-from postroom.core.markup import code_span, inert, inert_line, prose
+from postroom.core.markup import clip, code_span, inert, inert_line, prose, quote
 from postroom.core.redaction import Redactor
 from postroom.core.work import select_fields
 from postroom.forges.description import sign_evidence
 from postroom.terminal.checker.secrecy import redact_fields
 from postroom.terminal.publishing.finished_plan import FinishedPlan
 
+MAX_TASK = 8000
 MAX_STEPS = 40
 MAX_WARNINGS = 15
 MAX_WARNING_LENGTH = 600
@@ -49,8 +50,16 @@ class Proposal(NamedTuple):
 def write_proposal(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, warnings: Sequence[str]) -> Proposal:
     """Describe the pushed `commit`. The `warnings` are about its branch."""
     parts = [_list_steps(plan, scrubber), _write_report(plan, scrubber, commit=commit, warnings=warnings)]
+    if plan.task:
+        parts.insert(0, f"### Task\n\n{quote(clip(scrubber.text(plan.task), MAX_TASK))}")
     title = inert_line(scrubber.text(plan.title))
     return Proposal(title, scrubber.text(plan.summary), sign_evidence("\n\n".join(parts)))
+
+
+def write_update(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, has_pushed: bool) -> str:
+    """Tell the reviewers what has changed."""
+    heading = f"Updated to {commit}." if has_pushed else "The revision has changed no file."
+    return f"{heading}\n\n{prose(clip(scrubber.text(plan.changes)))}".strip()
 
 
 def _list_steps(plan: FinishedPlan, scrubber: Scrubber) -> str:

@@ -1,4 +1,4 @@
-"""Find an agent's last conversation where its program keeps them. It has a worktree of its own, so the folder tells."""
+"""Find an agent's conversations where its program keeps them. It has a worktree of its own, so the folder tells."""
 
 import json
 import re
@@ -8,6 +8,12 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from postroom.core.console import warn
+from postroom.programs.claude import ClaudeParser
+from postroom.programs.codex import CodexParser
+from postroom.programs.events import Event
+from postroom.programs.model import Usage
+from postroom.programs.parser import Parser
+from postroom.programs.session_files import written_at
 from postroom.terminal.setup.agent_programs import PROGRAMS
 
 TIMEOUT_S = 30
@@ -18,6 +24,30 @@ _MAX_CLAUDE_FOLDER = 200
 class _Conversation(NamedTuple):
     id: str
     directory: str
+    file: Path | None = None
+
+
+def count_tokens(worktree: Path, spans: Sequence[tuple[float, float]]) -> int:
+    """Return the tokens that Claude Code or Codex has recorded in a worktree during these times. Raise OSError."""
+    since = min(start for start, _ in spans)
+    tokens = 0
+    for list_conversations, parser_type in ((_list_of_claude, ClaudeParser), (_list_of_codex, CodexParser)):
+        for conversation in list_conversations("", worktree, since):
+            if conversation.file and Path(conversation.directory).is_relative_to(worktree):
+                parser = parser_type(spent=Usage())
+                parser.session = conversation.id
+                for file in [conversation.file, *conversation.file.with_suffix("").rglob("*.jsonl")]:
+                    _read_records(file, parser, spans)
+                tokens += parser.usage.tokens
+    return tokens
+
+
+def _read_records(file: Path, parser: Parser, spans: Sequence[tuple[float, float]]) -> None:
+    with file.open(errors="replace") as lines:
+        for line in lines:
+            record = Event.parse(line)
+            if record and any(start <= written_at(record) <= end for start, end in spans):
+                parser.read_record(record, "")
 
 
 def find_resume_command(command: Sequence[str], worktree: Path) -> list[str] | None:
@@ -41,14 +71,14 @@ def _list_of_claude(executable: str, worktree: Path, since: float) -> Iterator[_
     for file in _newest_first(PROGRAMS["claude"].home.glob(f"projects/{folder}*/*.jsonl"), since):
         first = next((entry for entry in _read_entries(file) if entry.get("type") == "user"), None)
         if first and first.get("entrypoint", "cli") == "cli":  # and not `claude -p`, which a test may have called
-            yield _Conversation(id=file.stem, directory=first["cwd"])
+            yield _Conversation(id=file.stem, directory=first["cwd"], file=file)
 
 
 def _list_of_codex(executable: str, worktree: Path, since: float) -> Iterator[_Conversation]:
     for file in _newest_first(PROGRAMS["codex"].home.glob("sessions/*/*/*/rollout-*.jsonl"), since):
         about = next(_read_entries(file), {}).get("payload", {})
         if about.get("source") in ("cli", "vscode"):  # and not `codex exec` or a subagent
-            yield _Conversation(id=about["id"], directory=about["cwd"])
+            yield _Conversation(id=about["id"], directory=about["cwd"], file=file)
 
 
 def _list_of_opencode(executable: str, worktree: Path, since: float) -> Iterator[_Conversation]:

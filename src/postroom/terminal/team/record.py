@@ -48,16 +48,6 @@ class Member:
 
 
 @dataclass(kw_only=True)
-class Task:
-    """The last task that the lead was given."""
-
-    text: str
-    message_id: str
-    """Chosen beforehand, so that sending it again changes nothing."""
-    is_sent: bool = False
-
-
-@dataclass(kw_only=True)
 class Team:
     """A lead and its workers."""
 
@@ -70,7 +60,8 @@ class Team:
     """Also the name of the team's token, which allows no other queue."""
     token: str = ""
     tmux_socket: str = ""
-    task: Task | None = None
+    unsent_task: str = ""
+    """A task that release 0.9 has stored here, and has not sent."""
     is_stopped: bool = False
 
     @property
@@ -125,7 +116,9 @@ def _read(file: Path) -> Team:
         values = json.loads(file.read_bytes())
         values["options"] = TeamOptions(**values["options"])
         values["members"] = [Member(**member) for member in values["members"]]
-        values["task"] = values["task"] and Task(**values["task"])
+        task = values.pop("task", None)
+        if task and not task["is_sent"]:
+            values["unsent_task"] = task["text"]
         return Team(**values)
     except (ValueError, TypeError, KeyError) as error:
         raise Invalid(f"{file} is not the record of a team: {error}", hint="repair or delete that file") from None

@@ -1,24 +1,22 @@
-"""Start the members of a team that are not running, and give the lead its task."""
+"""Start the members of a team that are not running, and tell them where they stand."""
 
 import os
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
 
 from postroom.core.console import say, warn
-from postroom.core.ids import new_id
 from postroom.core.process import find_process, read_process
-from postroom.errors import Conflict, NotFound
 from postroom.git.repository import Repository
+from postroom.terminal.checker.launch import MEMBER_VARIABLE
 from postroom.terminal.team import briefing
 from postroom.terminal.team.conversations import find_resume_command
 from postroom.terminal.team.launching import PANE_MODULE, PaneLaunch, launch_panes
-from postroom.terminal.team.record import Member, Task, Team, TeamOptions
-from postroom.terminal.team.registration import ask_as_team, ask_daemon
+from postroom.terminal.team.record import Member, Team, TeamOptions
+from postroom.terminal.team.registration import ask_daemon
 from postroom.terminal.team.stop import end_programs, wait_for_end
+from postroom.terminal.team.tasks import list_open_plans
 from postroom.terminal.team.window import Window
 from postroom.terminal.worktrees.worktree import find_worktree
 
@@ -69,15 +67,12 @@ class TeamStart:
 
     def run(self) -> StartReport:
         report = self._report
-        self._retry_failed_task()
         report.running = self._find_running()
         missing = [member for member in self._members.values() if member.name not in report.running]
         end_programs([member.process for member in missing])  # one may have outlived its pane
         with ThreadPoolExecutor() as threads:
             resume_commands = list(threads.map(self._find_resume_command, missing))
         self._launch(dict(zip((member.name for member in missing), resume_commands, strict=True)))
-        if not report.failed:
-            self._send_task()
         self._wait_for_programs()
         if refused := [name for name in report.resumed if name in report.failed]:
             warn(f"{', '.join(refused)} could not return to the earlier conversation.")
@@ -120,16 +115,14 @@ class TeamStart:
         for name, resume_command in resume_commands.items():
             member = self._members[name]
             has_worktree = self._find_worktree(member) is not None
-            if member is team.lead and self._is_task_on_its_way():  # which says all that the lead needs
-                member.unbriefed = None
-            elif resume_command:
+            if resume_command:
                 member.unbriefed = "resumed"
             else:
                 member.unbriefed = "new" if member.process and has_worktree else "first"
             launches[name] = PaneLaunch(
                 arguments=list_run_arguments(team.options, name, team.queue, resume_command or self._commands[name]),
                 directory=team.options.directory,
-                variables=os.environ | {"POSTROOM_TOKEN": team.token},
+                variables=os.environ | {"POSTROOM_TOKEN": team.token, MEMBER_VARIABLE: "1"},
                 checks_start=member is team.lead,
             )
         team.is_stopped = False
@@ -177,70 +170,15 @@ class TeamStart:
         for line in [line for line in lines if line.strip()][-10:]:
             say(f"{name}:   {line}")
 
-    def _send_task(self) -> None:
-        task = self._team.task
-        if task is None or task.is_sent:
-            return
-        body = briefing.write_task(self._team, task.text)
-        with suppress(Conflict):  # it was sent before a kill, when the team had other workers
-            ask_daemon("POST", "/v1/messages", {"id": task.message_id, "recipient": self._team.lead.name, "body": body})
-        task.is_sent = True
-        self._team.lead.unbriefed = None
-        self._team.save()
-
     def _brief_members(self) -> None:
         team = self._team
         for member in self._members.values():
             if member.unbriefed is None or member.name in self._report.failed:
                 continue
-            task_message = self._read_task_message()
-            plan = self._find_plan(since=task_message["message"]["created_at"] if task_message else "")
-            if member is team.lead:
-                text = briefing.brief_lead(team, member.unbriefed, plan)
-            else:
-                text = briefing.brief_worker(team, member, member.unbriefed, plan)
-            if text:
+            if text := briefing.brief(team, member, member.unbriefed, list_open_plans(team)):
                 ask_daemon("POST", "/v1/messages", {"recipient": member.name, "body": text})
             member.unbriefed = None
             team.save()
-
-    def _retry_failed_task(self) -> None:
-        """Send the last task again if it was seen not to arrive. One that may have arrived is left to the user."""
-        receipt = self._read_task_message()
-        if receipt is None:
-            return
-        [delivery] = receipt["deliveries"]
-        if delivery["state"] == "failed" and delivery["reason"] == "exhausted":
-            ask_daemon("POST", f"/v1/messages/{delivery['message_id']}/retry")
-            say(f"The last task had not reached {self._team.lead.name}, so it is sent again.")
-
-    def _is_task_on_its_way(self) -> bool:
-        if self._team.task and not self._team.task.is_sent:
-            return True
-        receipt = self._read_task_message()
-        return bool(receipt and receipt["deliveries"][0]["state"] in ("pending", "sending"))
-
-    def _read_task_message(self) -> dict[str, Any] | None:
-        with suppress(NotFound):  # it is not sent yet, or was deleted long after
-            if self._team.task:
-                return dict(ask_daemon("GET", f"/v1/messages/{self._team.task.message_id}"))
-        return None
-
-    def _find_plan(self, *, since: str) -> briefing.Plan | None:
-        for plan in ask_as_team(self._team, "/v1/plans", limit=1)["plans"]:
-            if plan["created_at"] >= since:
-                return dict(ask_as_team(self._team, f"/v1/plans/{plan['id']}"))
-        return None
-
-
-def add_task(team: Team, text: str) -> bool:
-    """Make this the lead's next task. Return False if it has that one already, as when the command is repeated."""
-    if team.task and team.task.text == text:
-        return not team.task.is_sent
-    if team.task and not team.task.is_sent:
-        warn(f"this task replaces one that was never sent: {team.task.text}")
-    team.task = Task(text=text, message_id=new_id("msg"))
-    return True
 
 
 def _is_settled(status: str) -> bool:

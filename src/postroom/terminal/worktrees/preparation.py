@@ -4,13 +4,21 @@ import os
 import sys
 import time
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from postroom.checking.local_copy.confinement import Confinement, Surroundings
 from postroom.checking.local_copy.databases.addresses import Server
-from postroom.checking.local_copy.databases.copies import CheckDatabases, open_session, provide_copy
+from postroom.checking.local_copy.databases.copies import (
+    CheckDatabases,
+    Database,
+    Entry,
+    Ledger,
+    open_session,
+    provide_copy,
+)
 from postroom.checking.local_copy.refusals import describe_network, describe_services
 from postroom.checking.local_copy.settings import read_secret_files
 from postroom.checking.local_copy.templates import NAME, Templates
@@ -99,6 +107,14 @@ def prepare_worktree(
     if counts:
         _require_use(databases, counts)
     record.write_text(state)
+
+
+def forget_preparation(worktree: Repository, ledger: Ledger, originals: Sequence[Database]) -> None:
+    """Drop an agent's databases, so that `prepare_worktree` begins anew. Raise OSError."""
+    (worktree.own_git_dir / PREPARED_FILE).unlink(missing_ok=True)
+    for database in originals:
+        with open_session(database.server) as session:
+            ledger.drop(session, Entry(database.server, database.name_for(ledger.owner)))
 
 
 def _copy_databases(databases: CheckDatabases) -> bool:

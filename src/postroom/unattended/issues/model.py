@@ -8,16 +8,14 @@ from enum import Enum, auto
 from functools import cached_property
 from typing import Any, Literal
 
-from postroom.forges.model import Action, Activity, Check, Issue, PullRequest
+from postroom.forges.accounts import has_name
+from postroom.forges.model import Activity, Check, Issue, PullRequest
 from postroom.queue.todos.model import Todo
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.origin import Origin, facts_of
 from postroom.unattended.issues.pulls.model import OwnPull, PullState
 from postroom.unattended.runners.model import TAKE
 
-MAX_ROUNDS = 3
-MAX_CONFLICT_REPAIRS = 5
 SECOND_MS = 1000
 """Forges give times in whole seconds."""
 ISSUE = "issue"
@@ -36,7 +34,6 @@ REVIEW = "review"
 """The kind of the todo for a requested review."""
 FOLLOW_UPS = (FEEDBACK, REPAIR, CATCH_UP, PART, TAKE)
 
-REMARKS = (Action.COMMENT, Action.REVIEW)
 
 Disposition = Literal["started", "joined", "answered", "declined"]
 _ACTION_PHRASES = {

@@ -13,6 +13,7 @@ from functools import partial
 from postroom.core.problem import Problem
 from postroom.core.settings import Runner
 from postroom.errors import Unavailable
+from postroom.forges.accounts import has_name
 from postroom.forges.errors import BadToken, ForgeError, RateLimited
 from postroom.forges.model import Activity, Issue
 from postroom.queue.notifications.service import Notifications
@@ -26,7 +27,6 @@ from postroom.sources.polling.store import wake_poller
 from postroom.sources.registry import Sources
 from postroom.sources.rules import fit_key
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.continuation.follow_ups import FollowUps
 from postroom.unattended.issues.effects import describe

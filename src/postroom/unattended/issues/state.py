@@ -8,27 +8,24 @@ from dataclasses import replace
 
 from postroom.core.db import Database, Transaction
 from postroom.core.markup import marker_of
+from postroom.forges.accounts import has_name
 from postroom.forges.code_host import CodeHost
 from postroom.forges.errors import Missing, Moved
+from postroom.forges.feedback import UNTRUSTED, failed_on_branch, is_own, read_reports, remarks_in, without_hidden
 from postroom.forges.forge import Forge
-from postroom.forges.model import Action, Activity, CheckState, Issue, PullRequest, Quoted, Ref
+from postroom.forges.hidden import remove_comments
+from postroom.forges.model import Action, Activity, Issue, PullRequest, Quoted, Ref
 from postroom.forges.tracker import Tracker
-from postroom.sources.hidden import remove_comments
-from postroom.sources.issues import is_own
 from postroom.sources.polling.model import Poll
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.effects import PULL_MARKER
-from postroom.unattended.issues.model import REMARKS, Checks, Record, Remark, View
+from postroom.unattended.issues.model import Checks, Record, Remark, View
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.store import IssueStore
 
-UNTRUSTED = "who has no write access"
-MAX_REPORTS = 5
-REPORT_BYTES = 8_000
 _COMMIT = re.compile(r"[0-9a-f]{40,64}")
 
 
@@ -96,23 +93,14 @@ async def with_checks(view: View, host: CodeHost, source: Source) -> View:
         return view
     results = await host.check_results(view.head, pull=view.pull.number)
     failed = {check.name for check in decide.failed_checks(source, results.checks)}
-    failed_on_base = await _failed_on_branch(host, view.pull.base) if failed else set()
+    failed_on_base = await failed_on_branch(host, view.pull.base) if failed else set()
     checks = Checks(results=results.checks, refused=results.refused, red_on_base=sorted(failed & failed_on_base))
     return replace(view, checks=checks)
 
 
-async def _failed_on_branch(host: CodeHost, branch: str) -> set[str]:
-    head = await host.branch_head(branch)
-    if not head:
-        return set()
-    results = await host.check_results(head)
-    return {check.name for check in results.checks if check.state == CheckState.FAILED}
-
-
 async def read_failure_reports(host: CodeHost, record: Record) -> dict[str, str]:
     """Return the logs of the first checks that need a repair, by check id."""
-    failures = decide.failures(record)[:MAX_REPORTS]
-    return {check.id: await host.failure_report(check, size=REPORT_BYTES) for check in failures}
+    return await read_reports(host, decide.failures(record))
 
 
 async def load(db: Database | Transaction, source: Source, origin: Origin, view: View) -> Record:
@@ -175,13 +163,6 @@ def is_on_pull(record: Record, activity: Activity) -> bool:
     return bool(record.pull and activity.issue.ref == Ref(number=record.pull.number, pull=True))
 
 
-def remarks_in(history: Sequence[Activity]) -> list[Activity]:
-    """Return the comments and reviews that Postroom did not write."""
-    return [
-        activity for activity in history if activity.action in REMARKS and not is_own(activity.action, activity.text)
-    ]
-
-
 def all_remarks(view: View) -> list[Activity]:
     """Return the remarks on the issue and on our pull request, oldest first."""
     return sorted(remarks_in([*view.history, *view.pull_history]), key=lambda remark: remark.at)
@@ -233,30 +214,9 @@ async def read_remark(poll: Poll, record: Record, activity: Activity) -> Remark:
 
 
 async def visible(poll: Poll, activity: Activity) -> Activity:
-    """Return a remark without hidden comments.
-
-    A reply to a line comment passes on the finding that began its thread, marked if it is a stranger's. Other words of
-    strangers, and a finding that was edited after the reply, are left out.
-    """
-    names = {parent.author for line in activity.line_comments for parent in line.parents}
-    trusted = {name for name in names if await poll.trusts(name)}
-    passage = await _visible_passage(poll, activity)
-
-    def quote(parent: Quoted, *, is_first: bool) -> Quoted:
-        if parent.author in trusted:
-            return parent.model_copy(update={"body": remove_comments(parent.body)})
-        is_seen = is_first and parent.updated_at is not None and parent.updated_at <= activity.at
-        return Quoted(author=f"{parent.author}, {UNTRUSTED}", body=remove_comments(parent.body) if is_seen else "")
-
-    def clean() -> Activity:
-        lines = []
-        for line in activity.line_comments:
-            parents = tuple(quote(parent, is_first=index == 0) for index, parent in enumerate(line.parents))
-            lines.append(line.model_copy(update={"body": remove_comments(line.body), "parents": parents}))
-        text = remove_comments(activity.text).strip()
-        return activity.model_copy(update={"text": text, "line_comments": tuple(lines), "passage": passage})
-
-    return await asyncio.to_thread(clean)
+    """Return a remark as an agent may read it."""
+    remark = await without_hidden(activity, poll.trusts)
+    return remark.model_copy(update={"passage": await _visible_passage(poll, activity)})
 
 
 async def _visible_passage(poll: Poll, activity: Activity) -> Quoted | None:

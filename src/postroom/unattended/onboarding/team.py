@@ -9,9 +9,9 @@ from typing import Any
 from postroom.core.db.copy import open_side
 from postroom.core.db.schema import read_version_blocking
 from postroom.errors import Conflict
+from postroom.forges.accounts import has_name
 from postroom.forges.model import Location
 from postroom.sources.access import DEFAULT_URLS
-from postroom.sources.trust import has_name
 
 FIRST_VERSION_WITH_MACHINES = 35
 _SOURCES = "select outlets.settings from outlets join machines using (daemon) order by seen_at desc"

@@ -79,7 +79,7 @@ class EarlierWork:
     @property
     def losses(self) -> list[Loss]:
         """What is lost as far as the lines show."""
-        return [*self._unfound, *self._losses.values()]
+        return _without_wanted([*self._unfound, *self._losses.values()])
 
     @property
     def key(self) -> tuple[tuple[str, bool], ...]:
@@ -106,6 +106,10 @@ class EarlierWork:
             if has_changes_of(self._git, self._head, step.commit, self._drafts):
                 merged.append(step.commit)
         return merged
+
+    def list_revised_files(self) -> set[str]:
+        """Return the files of the steps whose work `head` is meant to change."""
+        return {path for step in self._steps.all if step.handover.is_revised for path in step.changes}
 
     def describe_steps(self, commits: Sequence[str]) -> list[str]:
         """Return the name and the author of each step that has handed over one of these commits."""
@@ -144,7 +148,7 @@ class EarlierWork:
                 loss = self._losses.get(step) or Loss(handover=step.handover)
                 paths = sorted({place.path for place in places})
                 losses.append(replace(loss, paths=paths, missing_tests=_name(missing), failing_tests=_name(failing)))
-        return losses
+        return _without_wanted(losses)
 
     def _select(self, lineage: Lineage, repository: str) -> tuple[list[Handover], list[Loss]]:
         """Return the steps to look for, and a loss for each predecessor whose commit is not in the repository."""
@@ -206,6 +210,11 @@ class EarlierWork:
 def list_dropped(losses: Sequence[Loss]) -> list[str]:
     """Return the ids of the steps whose whole work was merged, and then taken out."""
     return [loss.handover.todo_id for loss in losses if loss.is_whole and not loss.is_unmerged]
+
+
+def _without_wanted(losses: Sequence[Loss]) -> list[Loss]:
+    """A todo that revises a step may undo any of its work, but has to begin with it."""
+    return [loss for loss in losses if loss.is_unmerged or not loss.handover.is_revised]
 
 
 def _list_commits(handover: Handover) -> list[str]:

@@ -17,7 +17,7 @@ from postroom.git.repository import GitError, Repository
 from postroom.terminal.checker.claims import ClaimLog
 from postroom.terminal.team.cleaning.inventory import AgentPlace
 from postroom.terminal.team.cleaning.survey import REMOVED_COMMITS, Leftover, Survey, read_removed_commits, survey_clone
-from postroom.terminal.team.record import Team, lock_team
+from postroom.terminal.team.record import lock_team
 from postroom.terminal.worktrees.provenance import PREPARED_FILE, read_records
 
 COPY_TIMEOUT_S = 5
@@ -36,7 +36,7 @@ class CleanReport:
 
 def clean_clone(clone: Repository, data: Path, *, agreed: Collection[Leftover] | None = None) -> CleanReport:
     """Survey the clone while no agent can start, and remove what may go. With `agreed`, remove nothing else."""
-    with lock_team(clone.main_folder) as team, _stop_launches(clone) as names:
+    with lock_team(clone.main_folder), _stop_launches(clone) as names:
         survey = survey_clone(clone, data)
         report = CleanReport(warnings=survey.warnings)
         removable = []
@@ -47,8 +47,6 @@ def clean_clone(clone: Repository, data: Path, *, agreed: Collection[Leftover] |
             else:
                 removable.append(leftover)
         _Removal(clone, data, survey, report).run(removable)
-        if team:
-            _forget_task(team, report)
     return report
 
 
@@ -60,14 +58,6 @@ def _stop_launches(clone: Repository) -> Iterator[list[str]]:
         for name in names:
             locks.enter_context(exclusively(f"launch-{name}"))
         yield names
-
-
-def _forget_task(team: Team, report: CleanReport) -> None:
-    """A lead in a new worktree could not see that its last task is done."""
-    agents = {leftover.agent for leftover in report.removed if leftover.kind == "worktree"}
-    if team.task and team.task.is_sent and team.lead.name in agents:
-        team.task = None
-        team.save()
 
 
 class _Removal:

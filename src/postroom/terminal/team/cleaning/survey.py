@@ -12,7 +12,7 @@ from urllib.parse import unquote
 from postroom.checking.local_copy.databases.copies import Ledger
 from postroom.checking.local_copy.folder import list_local_folders
 from postroom.git.repository import Repository
-from postroom.terminal.checker.bases import BASES, HANDED_OVER, ref_of
+from postroom.terminal.checker.bases import BASES, HANDED_OVER, KEPT, ref_of
 from postroom.terminal.checker.claims import ClaimLog
 from postroom.terminal.team.cleaning.inventory import AgentPlace, list_places, list_worktrees
 from postroom.terminal.team.cleaning.merged import MergedWork, read_remote_tips
@@ -51,7 +51,7 @@ def survey_clone(clone: Repository, data: Path) -> Survey:
     survey = Survey()
     tips = {ref.removeprefix("refs/heads/"): commit for ref, commit in clone.refs("refs/heads").items()}
     survey.places = list_places(clone, tips)
-    refs = clone.refs(HANDED_OVER, BASES)
+    refs = clone.refs(HANDED_OVER, BASES, KEPT)
     if survey.places or refs or any(branch.startswith(BRANCH_PREFIX) for branch in tips):
         survey.leftovers = _Judge(clone, data, survey, tips, refs).list_leftovers()
     return survey
@@ -79,6 +79,7 @@ class _Judge:
         commits = [tips[name] for name in of_agents if not name.startswith(_RUNNERS_PREFIX) or name in self._owners]
         commits += [place.head for place in self._places if place.head]
         handovers = {commit for ref, commit in refs.items() if ref.startswith(HANDED_OVER)}
+        commits += [commit for ref, commit in refs.items() if ref.startswith(KEPT)]
         self._merged = MergedWork(clone, targets).select([*commits, *handovers, *read_removed_commits(clone)])
         self._merged |= _select_recommitted(clone, set(commits) - self._merged, handovers & self._merged)
         self._usage = read_usage(find_team(clone.main_folder), set(map(_todo_of, refs)).union(*self._claimed.values()))
@@ -152,7 +153,7 @@ class _Judge:
         """A base is made of other commits, and is needed as long as the work that is measured from it."""
         for ref, commit in self._refs.items():
             todo_id = _todo_of(ref)
-            work = self._refs.get(ref_of(todo_id))
+            work = commit if ref.startswith(KEPT) else self._refs.get(ref_of(todo_id))
             reason = self._usage.of_todo(todo_id)
             command = ""
             if not reason and work and work not in self._merged:

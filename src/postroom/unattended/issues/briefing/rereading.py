@@ -4,13 +4,13 @@ import hashlib
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from postroom.forges import feedback_text
 from postroom.forges.model import Activity
 from postroom.sources.polling.model import Poll
 from postroom.sources.providers.provider import prose
 from postroom.sources.rules import append_text
 from postroom.unattended.issues import state
 from postroom.unattended.issues.model import FEEDBACK, MENTION, Decline, Record, Skip, Work, WorkRequest
-from postroom.unattended.issues.notices import wording
 
 
 def digest_of(activity: Activity) -> str:
@@ -63,7 +63,7 @@ def _rebuild_payload(
     payload = {**work.facts, "text": ""}
     for key, remark in current.items():
         if key in keys and remark.full_text:
-            payload = append_text(payload, {**payload, "text": wording.remark(remark)})
+            payload = append_text(payload, {**payload, "text": feedback_text.remark(remark)})
     return None if payload["text"] == prose(work.facts, "text") else payload
 
 

@@ -5,16 +5,16 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC
 from itertools import takewhile
 
+from postroom.core.markdown import describe_payload, fenced, quoted
 from postroom.core.markup import clip
+from postroom.forges import feedback_text
+from postroom.forges.feedback import UNTRUSTED
 from postroom.forges.model import Issue
-from postroom.programs.markdown import describe_payload, fenced, quoted
 from postroom.sources.providers.provider import prose
 from postroom.unattended.issues import state
 from postroom.unattended.issues.briefing.thread import ShownRemark, VisibleThread
 from postroom.unattended.issues.model import CATCH_UP, FEEDBACK, FOLLOW_UPS, ISSUE, PushMode, Record, Work
-from postroom.unattended.issues.notices import wording
 from postroom.unattended.issues.results import read_review, summary_of
-from postroom.unattended.issues.state import UNTRUSTED
 from postroom.unattended.runners.model import Section
 
 MAX_BODY = 60_000
@@ -156,7 +156,7 @@ def _conversation(record: Record, work: Work, thread: VisibleThread) -> Iterator
         yield Section(f"[cut: {thread.cut:,} older comments are left out]")
     for entry in thread.entries:
         heading = _heading(record, entry)
-        text = wording.body(entry.activity)
+        text = feedback_text.body(entry.activity)
         shown = _point_to(record, work, entry) or quoted(text)
         yield Section(f"{heading}\n\n{shown}", f"{entry.activity.id} {text}")
     if thread.withheld:
@@ -170,10 +170,10 @@ def _point_to(record: Record, work: Work, entry: ShownRemark) -> str:
     if not (request and request.todo_id == todo.id):
         return ""
     for question in todo.questions:
-        if question.answer == wording.body(entry.activity):
+        if question.answer == feedback_text.body(entry.activity):
             noun = "plan" if question.kind == "plan" else "question"
             return f"[This comment answers your {noun}. Its text is further below, after the {noun}.]"
-    is_above = todo.kind == FEEDBACK and wording.body(entry.activity) in prose(work.facts, "text")
+    is_above = todo.kind == FEEDBACK and feedback_text.body(entry.activity) in prose(work.facts, "text")
     return "[The text of this comment is at the top of the task.]" if is_above else ""
 
 
@@ -181,7 +181,7 @@ def _heading(record: Record, entry: ShownRemark) -> str:
     activity = entry.activity
     who = activity.actor if entry.is_trusted else f"{activity.actor}, the reporter, {UNTRUSTED},"
     place = " on the pull request" if state.is_on_pull(record, activity) else ""
-    heading = f"### {who} {wording.verb(activity)}{place} ({activity.at.astimezone(UTC):%Y-%m-%d %H:%M %Z})"
+    heading = f"### {who} {feedback_text.verb(activity)}{place} ({activity.at.astimezone(UTC):%Y-%m-%d %H:%M %Z})"
     return heading + "".join(f"\n\nThe quotation is from {name}, {UNTRUSTED}." for name in entry.quotes)
 
 

@@ -6,12 +6,13 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from postroom.forges import feedback_text
+from postroom.forges.accounts import has_name
 from postroom.forges.errors import Permanent
+from postroom.forges.hidden import remove_comments
 from postroom.forges.model import Action, Activity, AttachedFile, Issue, Ref
-from postroom.sources.hidden import remove_comments
 from postroom.sources.polling.model import Poll
 from postroom.sources.providers.provider import prose
-from postroom.sources.trust import has_name
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.model import ISSUE, Record, Work
 from postroom.unattended.issues.notices import wording
@@ -164,7 +165,7 @@ async def _read_entries(poll: Poll, record: Record, thread: VisibleThread, label
         if is_trusted or (is_approved and thread.body is not None):
             visible = await state.visible(poll, remark)
             shown.append((visible, is_trusted))
-            room -= len(wording.body(visible))
+            room -= len(feedback_text.body(visible))
         else:
             strangers.append(remark)
     thread.withheld = len(strangers)

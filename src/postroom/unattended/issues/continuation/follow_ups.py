@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from postroom.forges import feedback_text
 from postroom.queue.notifications.model import Item, excerpt
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.todos.changes import TodoChanges
@@ -39,7 +40,7 @@ class FollowUps:
         await _count_round(tx, record, decision)
         activity = remark.activity
         name = wording.name_of(record, on_pull=remark.on_pull)
-        facts = {"text": wording.remark(activity), "url": activity.url or activity.issue.url}
+        facts = {"text": feedback_text.remark(activity), "url": activity.url or activity.issue.url}
         if commit := decide.approved_commit(record, remark):
             facts["ref"] = commit
         title = f"Respond to the request on {name}" if commit else f"Address the feedback on {name}"

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable
 
-from postroom.forges.accounts import has_bot_name
+from postroom.forges.accounts import has_bot_name, has_name
+from postroom.forges.feedback import asks_for_changes
 from postroom.forges.model import Action
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.decide import theirs
-from postroom.unattended.issues.decide.remarks import asks_for_changes, screen
+from postroom.unattended.issues.decide.remarks import screen
 from postroom.unattended.issues.model import FEEDBACK, ISSUE, Record, Remark, Skip, Work, WorkRequest, milliseconds
 
 

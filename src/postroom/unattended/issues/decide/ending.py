@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from postroom.forges.accounts import has_name
 from postroom.forges.model import Action
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.decide import theirs
 from postroom.unattended.issues.model import CATCH_UP, FOLLOW_UPS, SECOND_MS, Record, Work, milliseconds
 

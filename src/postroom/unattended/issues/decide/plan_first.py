@@ -1,8 +1,9 @@
 """The second label, with which an issue gets a plan before any code."""
 
 from postroom.core.db import Database
+from postroom.forges.accounts import has_name
 from postroom.queue.todos.model import Todo
-from postroom.sources.trust import has_name, plan_label_for
+from postroom.sources.trust import plan_label_for
 from postroom.unattended.issues.model import ISSUE, PushMode, Record
 from postroom.unattended.runners.gates.model import needs_plan
 from postroom.unattended.runners.gates.service import Gates

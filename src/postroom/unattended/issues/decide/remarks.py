@@ -1,19 +1,17 @@
 """What becomes of a comment or review?"""
 
-import re
 from collections.abc import Collection
 
+from postroom.forges.accounts import has_name
+from postroom.forges.feedback import MAX_ROUNDS, REMARKS, asks_for_changes, commands_in
 from postroom.forges.model import Action, Activity, Verdict
 from postroom.sources.mentions import NAME, is_review_command
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.decide import reviews, theirs
 from postroom.unattended.issues.decide.ending import describe_ending, is_after_pull, issue_withdrawal
 from postroom.unattended.issues.decide.starts import is_over_daily_limit
 from postroom.unattended.issues.model import (
     FEEDBACK,
-    MAX_ROUNDS,
-    REMARKS,
     REPAIR,
     SECOND_MS,
     Answer,
@@ -29,7 +27,6 @@ from postroom.unattended.issues.model import (
     milliseconds,
 )
 
-_COMMAND = re.compile(r"/([a-z][a-z-]*)((?:[ \t]+\S+)*)", re.IGNORECASE)
 _WELL_KNOWN = frozenset(["approve", "assign", "cc", "hold", "lgtm", "ok-to-test", "retest", "unassign", "unhold"])
 """Any other command may as well be a path, which can answer a question."""
 
@@ -110,24 +107,6 @@ def answer(record: Record, remark: Remark) -> Answer | None:
 def addresses_other(source: Source, text: str, account: str) -> bool:
     """Return whether a text begins by mentioning somebody, and mentions us nowhere."""
     return bool(NAME.match(text)) and not _mentions_us(source, text, account)
-
-
-def commands_in(text: str) -> set[str]:
-    """Return the names of the slash commands for other bots that a text consists of, or none if it says more.
-
-    A command has at most one word besides accounts and labels, unlike "/login fails for guests".
-    """
-    names = set()
-    for line in filter(None, map(str.strip, text.splitlines())):
-        command = _COMMAND.fullmatch(line)
-        if not command or sum(word[0] not in "@~#" for word in command[2].split()) > 1:
-            return set()
-        names.add(command[1].lower())
-    return set() if "postroom" in names else names
-
-
-def asks_for_changes(activity: Activity) -> bool:
-    return bool(activity.line_comments) or activity.verdict == Verdict.CHANGES_REQUESTED
 
 
 def is_muted(record: Record, account: str) -> bool:

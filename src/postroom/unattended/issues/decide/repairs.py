@@ -2,28 +2,16 @@
 
 from collections.abc import Sequence
 
+from postroom.forges.feedback import MAX_CONFLICT_REPAIRS, MAX_ROUNDS, list_failed
 from postroom.forges.model import Check, CheckState
-from postroom.sources.rules import matches
 from postroom.sources.settings import Source
 from postroom.unattended.issues.decide.ending import issue_withdrawal
-from postroom.unattended.issues.model import (
-    MAX_CONFLICT_REPAIRS,
-    MAX_ROUNDS,
-    REPAIR,
-    Decline,
-    FollowUp,
-    Record,
-    Skip,
-    Stop,
-    Wait,
-    Work,
-)
+from postroom.unattended.issues.model import REPAIR, Decline, FollowUp, Record, Skip, Stop, Wait, Work
 
 
 def failed_checks(source: Source, results: Sequence[Check]) -> list[Check]:
     """Return the failed checks that the settings do not ignore."""
-    failed = [check for check in results if check.state == CheckState.FAILED]
-    return [check for check in failed if not any(matches(check.name, pattern) for pattern in source.ignore_checks)]
+    return list_failed(results, ignored=source.ignore_checks)
 
 
 def failures(record: Record) -> list[Check]:

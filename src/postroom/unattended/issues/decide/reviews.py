@@ -1,14 +1,14 @@
 """What asks Postroom for a review, and what becomes of such a request?"""
 
-from postroom.forges.accounts import has_bot_name
+from postroom.forges.accounts import has_bot_name, has_name
+from postroom.forges.feedback import REMARKS
 from postroom.forges.model import Action, Activity
 from postroom.forges.tokens import is_gh
 from postroom.sources.mentions import is_review_command
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.decide import theirs
 from postroom.unattended.issues.decide.starts import is_over_daily_limit
-from postroom.unattended.issues.model import REMARKS, Decline, Record, Remark, Review, Skip
+from postroom.unattended.issues.model import Decline, Record, Remark, Review, Skip
 
 
 def requested_reviewer(source: Source, activity: Activity, account: str) -> str:

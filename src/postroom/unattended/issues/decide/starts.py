@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 
+from postroom.forges.accounts import has_name
 from postroom.forges.model import Action, Activity
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import NewTodo
 from postroom.sources.model import Facts
 from postroom.sources.providers.provider import prose, text
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.decide.ending import issue_withdrawal
 from postroom.unattended.issues.model import FOLLOW_UPS, ISSUE, MENTION, REVIEW, Record, Work
 from postroom.unattended.issues.origin import Origin, facts_of

@@ -2,17 +2,16 @@
 
 from collections.abc import Collection
 
-from postroom.forges.accounts import handle
+from postroom.forges.accounts import handle, has_name
+from postroom.forges.feedback import MAX_ROUNDS
 from postroom.forges.model import Action, PullRequest, Repository
 from postroom.forges.tokens import is_gh
 from postroom.sources.mentions import find_mentions
 from postroom.sources.rehearsals import REHEARSAL
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.model import (
     FOLLOW_UPS,
     ISSUE,
-    MAX_ROUNDS,
     MENTION,
     Decline,
     FollowUp,

@@ -8,12 +8,12 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from postroom.core.settings import Runner
+from postroom.forges.accounts import has_name
 from postroom.forges.errors import ForgeError
 from postroom.forges.forge import Forge
 from postroom.git.remotes import BRANCH_REMOTE, Remote
 from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.origin import Origin, open_forge
 from postroom.unattended.runners.checkout import Checkout
 

@@ -3,11 +3,10 @@
 from collections.abc import Sequence
 from datetime import UTC, datetime
 
-from postroom.forges.accounts import has_bot_name
+from postroom.forges.accounts import has_bot_name, has_name
 from postroom.forges.model import Action, Activity, Issue, Ref
 from postroom.sources.model import Facts
 from postroom.sources.settings import Source
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.model import SECOND_MS, Record, Remark, View, Work
 from postroom.unattended.issues.origin import Origin
 

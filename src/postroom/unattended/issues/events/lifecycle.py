@@ -3,6 +3,8 @@
 from dataclasses import replace
 from functools import cached_property
 
+from postroom.forges.accounts import has_name
+from postroom.forges.feedback import is_own
 from postroom.forges.model import Action
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.requests import Draft, NewTodo
@@ -10,13 +12,11 @@ from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.arrival import Arrival
 from postroom.sources.intake import Intake, RuleTodo, plan
-from postroom.sources.issues import is_own
 from postroom.sources.model import EventTodo, Facts
 from postroom.sources.priorities import priority_of
 from postroom.sources.providers.provider import prose, text
 from postroom.sources.rules import Decision, make_payload
 from postroom.sources.store import WebhookStore
-from postroom.sources.trust import has_name
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.events import priorities
 from postroom.unattended.issues.events.event_state import record_of, remark_of

@@ -2,20 +2,18 @@
 
 from collections.abc import Mapping, Sequence
 
-from postroom.forges.model import Activity, Check, LineComment, Ref, Verdict
-from postroom.programs.markdown import fenced, quoted
+from postroom.core.markdown import quoted
+from postroom.forges.feedback import MAX_ROUNDS
+from postroom.forges.feedback_text import failed_checks, join_parts, remark
+from postroom.forges.model import Check, Ref
 from postroom.queue.todos.model import Todo
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.effects import Message
-from postroom.unattended.issues.model import MAX_ROUNDS, Record, Remark
+from postroom.unattended.issues.model import Record, Remark
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.state import item_of
 
-MAX_TEXT = 60_000
-HUNK_LINES = 4
-MAX_HUNK_LINES = 60
 IGNORE_CHECKS = "If no change can fix a check, list it in the source's `ignore_checks`."
-_VERBS: dict[Verdict | None, str] = {Verdict.APPROVED: "approved", Verdict.CHANGES_REQUESTED: "requested changes"}
 
 
 def used_up(pull: OwnPull) -> str:
@@ -42,23 +40,6 @@ def number_of(record: Record) -> str:
 def name_of(record: Record, *, on_pull: bool = True) -> str:
     """Return `acme/shop#8` for our pull request, or the same for the issue."""
     return record.pull.repository + number_of(record) if record.pull and on_pull else record.origin.thread
-
-
-def verb(activity: Activity) -> str:
-    return _VERBS.get(activity.verdict, "commented")
-
-
-def body(activity: Activity) -> str:
-    """Return the text of a comment, or of a review with all its line comments."""
-    parts = [activity.text, *map(_line_comment, activity.line_comments)]
-    if passage := activity.passage:
-        parts.append(f"That is about this passage of the description by {passage.author}:")
-        parts.append(quoted(passage.body or "[not shown]"))
-    return _join(parts)
-
-
-def remark(activity: Activity) -> str:
-    return f"{activity.actor} {verb(activity)}:\n\n{body(activity)}"
 
 
 def mail(new: Remark, todo: Todo) -> str:
@@ -88,53 +69,7 @@ def repair(record: Record, failures: Sequence[Check], reports: Mapping[str, str]
     parts = []
     if pull and pull.conflict:
         parts.append(f"The branch conflicts with {pull.base}. Merge it; do not rebase.")
-    return _join([*parts, failed_checks(failures, reports)])
-
-
-def failed_checks(failures: Sequence[Check], reports: Mapping[str, str]) -> str:
-    """List failed checks, and then the logs that `reports` has for their ids."""
-    parts = []
-    for check in failures:
-        parts.append(f"The check {check.name} failed. {check.description[:500]} {check.url}".strip())
-    for check in failures:
-        if log := reports.get(check.id):
-            parts.append(f"From the log of {check.name}:\n\n{fenced(log)}")
-    return _join(parts)
-
-
-def _line_comment(comment: LineComment) -> str:
-    """Return a line comment with its place, its code, and the comments that it replies to."""
-    first = comment.start_line or comment.line
-    last = comment.line
-    place = comment.path
-    if first != last:
-        place += f":{first}-{last}"
-    elif last:
-        place += f":{last}"
-    parts = [f"On `{place}`:"]
-    line_count = abs((last or 0) - (first or 0)) + 1
-    if code := _end_of_hunk(comment.diff_hunk, line_count):
-        parts.append(fenced(code, "diff"))
-    for parent in comment.parents:
-        parts.append(f"In reply to {parent.author}:\n\n{quoted(parent.body or '[not shown]')}")
-    return _join([*parts, comment.body])
-
-
-def _end_of_hunk(hunk: str, line_count: int) -> str:
-    """Return the commented lines. A hunk ends at the last of them, whose number may since have changed."""
-    lines = hunk.splitlines()
-    start = len(lines)
-    wanted = max(HUNK_LINES, min(line_count, MAX_HUNK_LINES))
-    while start and wanted:
-        start -= 1
-        if not lines[start].startswith("-"):  # a removed line has no number
-            wanted -= 1
-    return "\n".join(line[:200] for line in lines[start:][-2 * MAX_HUNK_LINES :])
-
-
-def _join(parts: list[str]) -> str:
-    text = "\n\n".join(filter(None, parts))
-    return text if len(text) <= MAX_TEXT else f"{text[:MAX_TEXT]}\n[cut: the forge has the rest]"
+    return join_parts([*parts, failed_checks(failures, reports)])
 
 
 def awaits_approval(record: Record, todo_id: str) -> str:

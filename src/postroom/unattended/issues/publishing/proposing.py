@@ -11,14 +11,13 @@ from typing import NamedTuple
 from postroom.checking.verify.evidence.model import PAGES
 from postroom.core.markup import inert, inert_line, with_marker
 from postroom.forges import description
-from postroom.forges.accounts import has_bot_name
+from postroom.forges.accounts import has_bot_name, has_name
 from postroom.forges.errors import Denied, Missing, Rejected
 from postroom.forges.model import PullRequest
 from postroom.queue.notifications.service import Notifications
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.connections import Connections
-from postroom.sources.trust import has_name
 from postroom.unattended.issues import results
 from postroom.unattended.issues.continuation.follow_ups import pull_notification
 from postroom.unattended.issues.effects import Link, NewComment, Publication, refresh_effect

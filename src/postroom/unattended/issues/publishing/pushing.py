@@ -5,9 +5,9 @@ import hashlib
 import shlex
 from collections.abc import Callable
 
+from postroom.core.markdown import quoted
 from postroom.core.markup import clip, code_span
 from postroom.forges.model import Repository
-from postroom.programs.markdown import quoted
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.requests import NewTodo

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 
+from postroom.forges.feedback import asks_for_changes
 from postroom.forges.model import Verdict
 from postroom.mail.messages.model import MAX_BODY, NewMessage
 from postroom.mail.messages.store import MessageStore
@@ -132,7 +133,7 @@ def request_for(
         source=record.source.name,
         key=remark.key,
         subject=record.origin.subject,
-        kind="review" if decide.asks_for_changes(activity) else "comment",
+        kind="review" if asks_for_changes(activity) else "comment",
         on_pull=remark.on_pull,
         actor=activity.actor,
         made_at=milliseconds(activity.at),

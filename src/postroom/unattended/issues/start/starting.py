@@ -4,12 +4,12 @@ import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from postroom.core.markdown import quoted
 from postroom.core.settings import Runner
 from postroom.forges import description
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.model import PullRequest
 from postroom.forges.tracker import Tracker
-from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction

@@ -2,7 +2,9 @@
 
 from dataclasses import replace
 
+from postroom.forges import feedback_text
 from postroom.forges.code_host import CodeHost
+from postroom.forges.feedback import read_reports
 from postroom.forges.model import PullRequest
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.decide import theirs as rules
@@ -38,9 +40,7 @@ async def describe_failed_checks(host: CodeHost, record: Record, pull: PullReque
     failed = decide.failed_checks(record.source, checks.results)
     if not failed:
         return ""
-    reports = {
-        check.id: await host.failure_report(check, size=state.REPORT_BYTES) for check in failed[: state.MAX_REPORTS]
-    }
+    reports = await read_reports(host, failed)
     parts = [f"## Failed CI checks at {pull.head_sha:.12}"]
     parts += [f"{name} fails on {pull.base} too." for name in checks.red_on_base]
-    return "\n\n".join([*parts, wording.failed_checks(failed, reports)])
+    return "\n\n".join([*parts, feedback_text.failed_checks(failed, reports)])

@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 from postroom.forges.errors import ForgeError
+from postroom.forges.feedback import MAX_ROUNDS, REMARKS
 from postroom.forges.model import Action, Activity, CheckState, PullRequest
 from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
@@ -23,17 +24,7 @@ from postroom.sources.settings import Source
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.decide import reviews
 from postroom.unattended.issues.decide import theirs as rules
-from postroom.unattended.issues.model import (
-    MAX_ROUNDS,
-    REMARKS,
-    REPAIR,
-    FollowUp,
-    Record,
-    Stop,
-    View,
-    Wait,
-    milliseconds,
-)
+from postroom.unattended.issues.model import REPAIR, FollowUp, Record, Stop, View, Wait, milliseconds
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.store import OwnPulls

@@ -7,8 +7,8 @@ GitHub's copy, which then gives way in turn.
 from collections.abc import Sequence
 
 from postroom.core.db import Database
+from postroom.forges.accounts import has_name
 from postroom.queue.todos.model import Todo
-from postroom.sources.trust import has_name
 from postroom.unattended.issues.model import Record
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.store import IssueStore, PullKey

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from postroom.core.db import Database, Transaction
+from postroom.core.markdown import quoted
 from postroom.programs import Usage
-from postroom.programs.markdown import quoted
 from postroom.queue.todos.model import Todo
 from postroom.unattended.runners.gates.model import MAX_PLAN, Gate, IssueBudget, is_only_assent, last_plan, needs_plan
 from postroom.unattended.runners.model import Run, Section, StartDecision

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 from postroom.core.auth.service import Auth
 from postroom.core.db import Database
+from postroom.core.markdown import quoted, to_json
 from postroom.mail.delivery.text import OPERATOR, PEER
-from postroom.programs.markdown import quoted, to_json
 from postroom.unattended.runners.model import Run
 
 INTRODUCTION = """

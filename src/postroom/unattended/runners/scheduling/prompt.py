@@ -4,9 +4,9 @@ import json
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
+from postroom.core.markdown import describe_payload, to_json
 from postroom.core.settings import Runner
 from postroom.forges.model import Attachment
-from postroom.programs.markdown import describe_payload, to_json
 from postroom.programs.variants import program_of
 from postroom.queue.todos.model import Question, Todo
 from postroom.unattended.runners.configuration.permissions import describe_permissions

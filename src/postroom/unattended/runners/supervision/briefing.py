@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from postroom.checking.verify.evidence.model import Base, Finding
 from postroom.checking.verify.reporting.text import render
-from postroom.programs.markdown import fenced
+from postroom.core.markdown import fenced
 
 
 def describe_report(findings: Sequence[Finding], commit: str, base: Base) -> str:

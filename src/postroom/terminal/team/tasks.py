@@ -1,0 +1,63 @@
+"""Make a plan of each task. Its only step is the lead's, until the lead adds more."""
+
+import textwrap
+from dataclasses import asdict, replace
+from typing import Any, NamedTuple
+
+from postroom.core.plans import TASK, PlanStart
+from postroom.errors import Conflict
+from postroom.git.repository import Repository
+from postroom.terminal.team import briefing
+from postroom.terminal.team.record import Team
+from postroom.terminal.team.registration import ask_as_team, ask_daemon
+from postroom.terminal.worktrees.plan_start import ChosenStart, choose_start
+
+MAX_TITLE = 72
+
+
+class GivenTask(NamedTuple):
+    plan_id: str
+    is_new: bool
+
+
+def give_task(team: Team, text: str, start: PlanStart) -> GivenTask:
+    """Create the task's plan, unless an unfinished one has it, as when the command is repeated."""
+    for plan in list_open_plans(team):
+        if plan["task"] == text:
+            return GivenTask(plan["id"], is_new=False)
+    title = _choose_title(text)
+    step = {"ref": TASK, "title": title, "assignee": team.lead.name, "payload": briefing.write_task(team, text)}
+    new = {"title": title, "queue": team.queue, "steps": [step], "task": text, "start": asdict(start), "notify": True}
+    return GivenTask(ask_daemon("POST", "/v1/plans", new)["id"], is_new=True)
+
+
+def list_open_plans(team: Team) -> list[dict[str, Any]]:
+    """Return the team's plans that are running or stuck, oldest first."""
+    ids = []
+    cursor = None
+    while True:
+        page = ask_as_team(team, "/v1/plans", limit=100, cursor=cursor)
+        ids += [plan["id"] for plan in page["plans"] if plan["state"] in ("running", "stuck")]
+        if not (cursor := page["next_cursor"]):
+            return [ask_as_team(team, f"/v1/plans/{id}") for id in reversed(ids)]
+
+
+def choose_start_on(clone: Repository, plan_id: str) -> ChosenStart:
+    """Begin at another plan's result. While that has an open pull request, the new one is stacked on it."""
+    plan = ask_daemon("GET", f"/v1/plans/{plan_id}")
+    commits = [result["commit"] for result in plan["results"] if result["commit"] and clone.resolve(result["commit"])]
+    if not commits:
+        problem = f'the plan "{plan["title"]}" has no result in this clone to build on'
+        raise Conflict(problem, hint=f"postroom plan show {plan['id']}")
+    start = PlanStart(**plan["start"]) if plan["start"] else choose_start(clone, None).start
+    pull = plan["pull_request"]
+    target = pull["branch"] if pull and pull["state"] == "open" else start.target
+    return ChosenStart(
+        replace(start, commit=commits[0], target=target, merges={}), [f'It builds on "{plan["title"]}".']
+    )
+
+
+def _choose_title(text: str) -> str:
+    line = next(line for line in text.splitlines() if line.strip())
+    words = line.strip().lstrip("-*# ") or line
+    return textwrap.wrap(words, MAX_TITLE, max_lines=1, placeholder="…")[0]
