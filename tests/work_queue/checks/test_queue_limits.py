@@ -65,6 +65,7 @@ async def list_all_calls(post, things):
     common |= dict.fromkeys(
         ["worker", "cursor", "channel", "endpoint_id", "reply_to", "idempotency_key", "timezone", "every_s"]
     )
+    common |= dict.fromkeys(["start", "feedback"])  # only an admin may give these
     calls = []
     for number, thing in enumerate(things):
         known = common | {"todo_id": thing["id"], "name": (QUEUE, "wages", "ann")[number % 3], "queue": QUEUE} | thing
