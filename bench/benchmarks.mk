@@ -77,7 +77,7 @@ bench-done: .venv/ready ## Measure what `postroom run --check` and `--worktree` 
 bench-confinement: .venv/ready postgresql ## Measure what the sandbox and a database's copy add to an agent's check (3 minutes)
 	@$(MEASURE) bench/confinement_speed.py $(ARGS)
 
-bench-panes: .venv/ready tmux ## Measure `postroom team start`, for a new team and after a crash (2 minutes)
+bench-panes: .venv/ready tmux ## Measure `postroom team start`, and what a further task costs (3 minutes)
 	@$(MEASURE) bench/team_start.py $(ARGS)
 
 bench-findings: .venv/ready ## Count and time the runs that confirm five findings of a review (1 minute)

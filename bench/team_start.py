@@ -1,4 +1,4 @@
-"""Measure `postroom team start`, for a new team and after a crash."""
+"""Measure `postroom team start` for a new team, after a crash and for a further task, and the claims of a member."""
 
 import os
 import shutil
@@ -12,16 +12,24 @@ from tempfile import TemporaryDirectory
 
 import benchmark
 import report
-from done_speed import PACKAGES, make_clone
+from done_speed import PACKAGES, make_clone, open_team
+from terminal.checker.support import COMMIT, Agent, Team
 from terminal.team.office import Office
+from unattended.runners.repositories import sh
 
 NAMES = ("lead", "ann", "bob")
 POLL_S = 0.005
+FILES = benchmark.size(5000, smoke=50)
 ABOUT = """\
 The project has {packages} MB of dependencies in ignored files, and its check ends at once. The agent program is a
 stand-in that starts in a few milliseconds, and is connected already. The time ends when the last program has started,
 and is the median of {rounds} rounds. A new team starts beside a running daemon. Before the team is restored, tmux, the
 daemon and all agents are killed, so that time includes the daemon's start.
+"""
+ABOUT_TASKS = """\
+The repository has {files:,} files and no remote, so nothing is fetched. A task's time lasts from the command's start
+until the idle lead has its notice. The two plans between which the member's worktree moves differ in 100 files. Each
+figure is the median of {rounds} rounds.
 """
 
 
@@ -71,6 +79,50 @@ def measure_round() -> tuple[float, float, float]:
         return one_s, team_s, time_until_started(office, NAMES, [postroom, "team", "start"])
 
 
+def time_task(office: Office, number: int) -> float:
+    heard = len(office.prompts("lead"))
+    started = time.monotonic()
+    with office.begin("team", "start", f"Task {number}") as process:
+        while len(office.prompts("lead")) == heard:
+            assert not process.poll(), "team start has failed"
+            time.sleep(POLL_S)
+        task_s = time.monotonic() - started
+        process.communicate()
+    office.run("plan", "cancel", office.ask("plan", "show")["id"])
+    return task_s
+
+
+def time_claim(team: Team, agent: Agent, key: str) -> float:
+    sh(team.clone, f"for number in $(seq 100); do echo {key} > files/$number; done; {COMMIT}")
+    _, step = team.plan("--key", key, step=[])
+    started = time.monotonic()
+    agent.claim(step)
+    claim_s = time.monotonic() - started
+    agent.do(f"postroom todo release {step}")
+    return claim_s
+
+
+def describe_tasks(rounds: int) -> str:
+    add_files = f"mkdir files; for number in $(seq {FILES}); do echo $number > files/$number; done; {COMMIT}"
+    with open_office() as office:
+        sh(office.shop, add_files)
+        office.run("team", "start", "--yes", "--lead", "claude", "--check", "true")
+        office.hears("lead", "no task yet")
+        task_s = statistics.median(time_task(office, number) for number in range(rounds))
+    with open_team(packages=0, tests_s=0) as team:
+        sh(team.clone, add_files)
+        agents = [team.start("plain", "--worktree", check="true"), team.start_member("member", check="true")]
+        times = [[time_claim(team, agent, f"{agent.name}-{number}") for agent in agents] for number in range(rounds)]
+    plain_s, moved_s = map(statistics.median, zip(*times, strict=True))
+    rows = [
+        ["what", "time, in s", "ratio"],
+        ["A further task reaches the running lead", f"{task_s:.2f}", ""],
+        ["`postroom todo claim` in a worktree that stays where it is", f"{plain_s:.2f}", "1.00"],
+        ["`postroom todo claim` by a member, whose worktree moves", f"{moved_s:.2f}", f"{moved_s / plain_s:.2f}"],
+    ]
+    return f"{ABOUT_TASKS.format(files=FILES, rounds=rounds)}\n{report.to_markdown(rows)}"
+
+
 def main() -> None:
     rounds = benchmark.create_parser(__doc__, rounds=5).parse_args().rounds
     one_s, team_s, restore_s = map(statistics.median, zip(*(measure_round() for _ in range(rounds)), strict=True))
@@ -82,6 +134,7 @@ def main() -> None:
     ]
     about = ABOUT.format(packages=PACKAGES, rounds=rounds)
     report.publish("panes", "Starting and restoring a team", f"{about}\n{report.to_markdown(rows)}")
+    report.publish("panes", "Further tasks", describe_tasks(rounds))
 
 
 if __name__ == "__main__":

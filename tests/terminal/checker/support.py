@@ -213,10 +213,10 @@ class Team:
         self.agents.append(Agent(name, options, folder=folder or self.clone, variables=self.variables))
         return self.agents[-1]
 
-    def start_member(self, name, *options):
+    def start_member(self, name, check=CHECK):
         """Start an agent as `postroom team start` would."""
         self.variables[MEMBER_VARIABLE] = "1"
-        member = self.start(name, "--worktree", *options)
+        member = self.start(name, "--worktree", check=check)
         del self.variables[MEMBER_VARIABLE]
         return member
 
