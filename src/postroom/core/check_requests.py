@@ -77,6 +77,7 @@ class Handover:
     work: Work
     name: str = ""
     """Its ref in its plan."""
+    plan_id: str | None = None
     is_merged: bool = False
     """Its pull request is merged."""
     is_revised: bool = False

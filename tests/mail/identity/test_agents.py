@@ -76,7 +76,9 @@ async def test_a_name_is_its_tokens_but_mail_alone_takes_none(anna: Client) -> N
 
 
 async def test_a_token_can_take_the_name_for_which_a_todo_waits(post: Post, anna: Client) -> None:
-    await MessageStore(post.app.state.services.agents.store.db).send(NewMessage(recipient="carl", body="A todo is for you"))
+    await MessageStore(post.app.state.services.agents.store.db).send(
+        NewMessage(recipient="carl", body="A todo is for you")
+    )
     token = (await anna.request("POST", "/v1/tokens", {"name": "team"}))["token"]
     answer = await anna.http.get("/v1/inbox", headers={"authorization": f"Bearer {token}", "postroom-agent": "carl"})
     assert [message["body"] for message in answer.json()["messages"]] == ["A todo is for you"]

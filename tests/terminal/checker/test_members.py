@@ -118,6 +118,22 @@ def test_a_step_that_revises_another_may_change_its_work(team):
     assert result_of(team, plan)["is_green"]
 
 
+def test_a_todo_after_two_plans_keeps_what_the_second_has_changed_of_the_first(team):
+    ann = team.start_member("ann")
+    bob = team.start_member("bob")
+    first, tax = team.plan("--key", "1", tax=[])
+    do_step(ann, tax, feature("tax"))
+    sh(team.clone, f"git merge -q {result_of(team, first)['branch']}")
+    _, rate = team.plan("--key", "2", rate=[])
+    bob.claim(rate)
+    bob.do(f"sed -i 's/ 1$/ 2/' src/tax.py test_tax.py; {COMMIT}")
+    bob.do(f"postroom todo complete {rate} --result 'test_tax expects the new rate'")
+    both = team.create("Both", "--after", tax, "--after", rate)
+
+    assert do_step(ann, both, ":")["warnings"] == []
+    assert result_of(team, both)["status"] == "tested"
+
+
 def test_a_last_step_whose_files_have_passed_runs_no_test(team):
     ann = team.await_start(team.start_member("ann"))
     lead = team.start_member("lead")

@@ -27,7 +27,7 @@ async def read_lineage(db: Database | Transaction, todo_id: str, *, accepts_fork
     for id, after_id in await db.run("lineage.edges", ids=ids):
         after.setdefault(id, []).append(after_id)
     handovers = []
-    for id, is_trusted, stored, name, is_merged in await db.run("lineage.handovers", ids=ids):
+    for id, is_trusted, stored, name, is_merged, of_plan in await db.run("lineage.handovers", ids=ids):
         work = Work.from_json(json.loads(stored))
         name = name if name and is_trusted else ""  # a stranger's text must not reach an agent
         if accepts_forks:
@@ -37,6 +37,7 @@ async def read_lineage(db: Database | Transaction, todo_id: str, *, accepts_fork
         handovers.append(
             Handover(
                 todo_id=id,
+                plan_id=of_plan,
                 is_trusted=bool(is_trusted),
                 work=work,
                 name=name,

@@ -32,7 +32,7 @@ where todo_id {in ids};
 
 -- name: handovers
 select id, trusted, work, (select min(ref) from plan_steps where todo_id = todos.id),
-       coalesce(merge_state, '') = 'merged'
+       coalesce(merge_state, '') = 'merged', (select min(plan_id) from plan_steps where todo_id = todos.id)
 from todos
 where id {in ids} and state = 'done' and work is not null
 order by id;

@@ -122,7 +122,7 @@ class Follower:
                 "there is no pull request to follow", hint="set a token for the forge, and repeat this command"
             )
         self._next_poll_at = 0
-        return "The plan is merged." if publication.outcome == "merged" else ""
+        return "There is nothing left to follow." if publication.outcome == "merged" else ""
 
     def _revise(self, plan: dict[str, Any], *, must_change: bool) -> None:
         feedback = revising.read_feedback(self._git, plan, self._sources)

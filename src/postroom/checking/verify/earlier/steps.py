@@ -63,7 +63,7 @@ class Steps:
         steps = []
         for handover, (base, commit), changes in zip(handovers, pairs, read_line_changes(git, pairs), strict=True):
             steps.append(Step(handover=handover, commit=commit, base=base, changes=changes))
-        return cls(steps, after)
+        return cls(steps, _add_other_plans(git, steps, after))
 
     def carriers_of(self, step: Step) -> list[Step]:
         """Return the latest steps whose checks have looked for this one's work, or else the step itself.
@@ -97,6 +97,17 @@ def find_contained(git: Repository, commit: str, others: Collection[str]) -> set
         return set()
     stdin = "".join(f"{revision}\n" for revision in [*others, f"^{commit}"])
     return set(others).difference(git("rev-list", "--stdin", stdin=stdin).split())
+
+
+def _add_other_plans(git: Repository, steps: Sequence[Step], after: Graph) -> Graph:
+    """A step also comes after those of another plan on which it has built. What it has changed of them is settled."""
+    graph = dict(after)
+    for step in steps:
+        plan_id = step.handover.plan_id
+        others = [other for other in steps if plan_id and other.handover.plan_id not in (None, plan_id)]
+        below = find_contained(git, step.base, [other.commit for other in others if other.commit != step.commit])
+        graph[step.id] = [*graph.get(step.id, ()), *(other.id for other in others if other.commit in below)]
+    return graph
 
 
 def _estimate_base(git: Repository, commit: str, *, start: str, earlier: Sequence[str]) -> str:
