@@ -20,7 +20,8 @@ START = [
     *("--worker", "codex --sandbox danger-full-access --ask-for-approval never"),
     *("--worker", "opencode"),
 ]
-SHOP = {".gitignore": "__pycache__\n", "cart.py": "EXTRAS = []\n", "test_cart.py": "import cart, unittest\n"}
+OLD_TEST = "import cart, unittest\nclass Test(unittest.TestCase):\n    def test_list(self): list(cart.EXTRAS)\n"
+SHOP = {".gitignore": "__pycache__\n", "cart.py": "EXTRAS = []\n", "test_cart.py": OLD_TEST}
 TEST = (
     "import cart, unittest\nclass Test(unittest.TestCase):\n    def test_{0}(self): self.assertIn('{0}', cart.EXTRAS)\n"
 )
@@ -34,7 +35,7 @@ def work(todo):
         resolve = "echo \"EXTRAS = ['fee', 'tax']\" > cart.py"
         return [("shell", resolve), ("complete", {"result": "Adds a fee and a tax."})]
     if name not in ("fee", "tax"):
-        return [("create_for", {"queue": "team-shop", "plan": todo["id"], "steps": STEPS})]
+        return [("create_for", {"queue": "team-shop", "title": "Steps", "plan": todo["id"], "steps": STEPS})]
     edit = f"echo \"EXTRAS = ['{name}']\" > cart.py; printf %s {shlex.quote(TEST.format(name))} > test_{name}.py"
     if name == "fee" and "attempts" not in todo:
         return [("shell", f"{edit}; touch ~/half-done; sleep 600")] + [("shell", "sleep 5")] * 100
@@ -106,9 +107,9 @@ def test_a_team_survives_a_crash_and_its_plan_becomes_a_pull_request(desk, gitea
     desk.home.run("postroom plan publish")
     [pull] = gitea.pulls()
     assert "Adds a fee and a tax." in pull.body
-    assert "2 tests pass" in pull.body
+    assert "3 tests pass" in pull.body
     gitea.clone(desk.shop.with_name("fresh"))
-    assert "Ran 2 tests" in desk.home.run(f"cd ../fresh; git switch -q {pull.head}; python -m unittest 2>&1")
+    assert "Ran 3 tests" in desk.home.run(f"cd ../fresh; git switch -q {pull.head}; python -m unittest 2>&1")
 
     gitea.merge(pull.ref)
     assert "Kept" not in desk.home.run("postroom team stop; postroom team clean --yes")
