@@ -3,7 +3,7 @@
 import json
 import signal
 import sqlite3
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import chain, combinations, permutations
@@ -129,10 +129,17 @@ class Check:
                     yield Wrong(f"an accepted todo is {ends.get(id, 'lost')}", (id,))
 
     def find_innocent_deaths(self) -> Iterator[Wrong]:
-        """A handler that kills its worker costs no other todo its last attempt. The storm's own kills may."""
+        """A handler that kills its worker costs no other todo its last attempt.
+
+        The storm's own kills may, and so may a claim that it has doubled, since the worker reads only one answer.
+        """
         ends = [event for event in self.events if event["what"] == POISON or event.get("program") == "crasher-0"]
-        dead = "select id from todos where queue = ? and title <> ? and reason is not null"
-        for (id,) in self.end.execute(dead, [CRASHES, POISON]):
+        claims = [event["body"] for event in self.events if event.get("request") == "POST /v1/todos/claim"]
+        times_sent = Counter(claim.get("claim_key") for claim in claims if claim)
+        dead = "select id, claim_key from todos where queue = ? and title <> ? and reason is not null"
+        for id, claim_key in self.end.execute(dead, [CRASHES, POISON]):
+            if times_sent[claim_key] > 1:
+                continue
             claimed_at = max((lease.claimed_at for lease in self.by_todo[id]), default=NEVER)
             end = next((event for event in ends if event["at"] > claimed_at), None)
             if end and end["what"] == POISON and end["at"] < claimed_at + LEASE_S:
