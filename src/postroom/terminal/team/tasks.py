@@ -60,4 +60,5 @@ def choose_start_on(clone: Repository, plan_id: str) -> ChosenStart:
 def _choose_title(text: str) -> str:
     line = next(line for line in text.splitlines() if line.strip())
     words = line.strip().lstrip("-*# ") or line
-    return textwrap.wrap(words, MAX_TITLE, max_lines=1, placeholder="…")[0]
+    sentence = words.partition(". ")[0] if len(words) > MAX_TITLE else words
+    return textwrap.wrap(sentence.strip() or words, MAX_TITLE, max_lines=1, placeholder="…")[0]
