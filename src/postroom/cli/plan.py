@@ -126,7 +126,7 @@ def revise(id: str | None, text: str | None) -> None:
     from postroom.cli.plan_publishing import revise_plan  # slow to load
 
     revised = revise_plan(id and Id("plan").convert(id, None, None), (text or "").strip())
-    _show(revised)
+    _show(revised, "Added a step for the revision.\n")
     output.next_steps(f"postroom plan publish {short(revised['id'])} --follow")
 
 
@@ -175,9 +175,11 @@ def _choose_next_command(plan: Plan) -> str | None:
 
 
 def _find_newest() -> str:
-    plans = call("GET", "/v1/plans", limit=1)["plans"]
+    plans = call("GET", "/v1/plans", limit=20)["plans"]
     if not plans:
         raise NotFound("there is no plan yet", hint="postroom todo list")
+    if unfinished := [short(plan["id"]) for plan in plans[1:] if plan["state"] in ("running", "stuck")]:
+        click.echo(f"Older plans are unfinished too: {', '.join(unfinished)}", err=True)
     return str(plans[0]["id"])
 
 

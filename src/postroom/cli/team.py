@@ -220,6 +220,7 @@ def _describe(report: StartReport) -> list[str]:
         "Back in their conversations": report.resumed,
     }
     lines = [f"{heading}: {', '.join(names)}." for heading, names in groups.items() if names]
+    lines += [f"{name} does not show its prompt yet. Look at its pane for a dialog." for name in report.unready]
     lines += [
         output.clean(f"{name} waits for you in its pane: {question}") for name, question in report.dialogs.items()
     ]

@@ -82,12 +82,12 @@ def test_a_review_red_ci_and_a_conflict_reach_the_lead(team, hosted, person, fol
     hosted.set_status(work["commit"], "failed", name="lint")
     revision = await_revision(team, plan, 2)
     assert "The check lint failed" in revision["payload"]
-    await_push(hosted, do_step(lead, revision["id"], f"echo '# Lint' >> src/fee.py; {COMMIT}"))
+    await_push(hosted, do_step(lead, revision["id"], f"echo A shop with a tax > README.md; {COMMIT}"))
 
-    hosted.commit("main", {"src/tax.py": "def rate():\n    return 19\n"})
+    hosted.commit("main", {"src/tax.py": "def rate():\n    return 19\n", "README.md": "A shop with a rate\n"})
     revision = await_revision(team, plan, 3)
-    assert "conflicts in src/tax.py" in lead.claim(revision["id"])["warnings"][0]
-    lead.do("git checkout -q --ours src/tax.py")
+    assert "conflicts in README.md, src/tax.py" in lead.claim(revision["id"])["warnings"][0]
+    lead.do("git checkout -q --ours src/tax.py; echo A shop with a tax and a rate > README.md")
     assert "main by others" in lead.is_sent_back(revision["id"])
     lead.do("printf 'def rate():\\n    return 19\\n' >> src/tax.py")
     work = lead.complete(revision["id"])
@@ -121,7 +121,11 @@ def test_automatic_rounds_end_until_a_person_has_a_say(team, hosted, person, fol
     hosted.set_status(work["commit"], "failed")
     wait_until(lambda: "has stopped after 3 automatic revisions" in follow.log.read_text())
     hosted.comment(hosted.pulls()[0].ref, "Try once more")
-    assert "The check ci failed" in await_revision(team, plan, 4)["payload"]
+    revision = await_revision(team, plan, 4)
+    assert "The check ci failed" in revision["payload"]
+    lead.claim(revision["id"])
+    lead.do(f"postroom todo ask {revision['id']} 'Which job?'")
+    wait_until(lambda: "A step asks: Which job?" in follow.log.read_text())
 
 
 @on("gitea")

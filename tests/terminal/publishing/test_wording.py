@@ -14,7 +14,7 @@ from postroom.forges import remotes
 from postroom.forges.description import END, START
 from postroom.forges.model import Location
 from postroom.terminal.publishing import hosting
-from postroom.terminal.publishing.finished_plan import Step
+from postroom.terminal.publishing.finished_plan import Step, summarize
 from postroom.terminal.publishing.wording import Scrubber, write_proposal
 from terminal.publishing.support import make_plan
 
@@ -104,3 +104,9 @@ def test_a_source_names_the_forge_of_an_ssh_alias_and_gives_its_token_only_to_th
     assert location == Location(kind="gitea", url="http://127.0.0.1:1", repository="me/shop")
     assert remotes.find_token(location, sources) == "abc"
     assert remotes.find_token(location.model_copy(update={"url": "http://127.0.0.1:2"}), sources) == ""
+
+
+def test_the_lead_can_choose_the_title_and_replace_the_description():
+    assert describe(make_plan(heading="Add peek()")).startswith("Add peek()\n")
+    assert summarize(["Adds a", None, "Adds b"]) == "Adds a\n\nRevised: Adds b"
+    assert summarize(["Adds a", {"summary": "Renames a", "description": "Adds b"}]) == "Adds b"

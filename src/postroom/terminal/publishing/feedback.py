@@ -114,7 +114,7 @@ class FeedbackReader:
         remark = await without_hidden(remark, trusts)
         if not (remark.text or remark.line_comments):
             return
-        self._add(remark.id, feedback_text.remark(remark), topic=f"what {author} has written")
+        self._add(remark.id, feedback_text.remark(remark), topic=f"{author}'s {remark.action}")
         if has_name(self._list("bots"), author) or await forge.is_bot(author):
             feedback.takes_round = True
         else:
@@ -138,7 +138,7 @@ class FeedbackReader:
         if failures:
             feedback.keys += [f"check:{check.id}@{pull.head_sha}" for check in failures]
             feedback.parts.append(feedback_text.failed_checks(failures, await read_reports(forge, failures)))
-            feedback.topics.append(f"the failure of {some_of([check.name for check in failures])}")
+            feedback.topics.append(f"the failed check {some_of([check.name for check in failures])}")
             feedback.takes_round = True
 
     def _add(self, key: str, text: str, *, topic: str) -> bool:

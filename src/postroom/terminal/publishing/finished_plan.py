@@ -4,6 +4,7 @@ import os
 import shlex
 from contextlib import suppress
 from dataclasses import dataclass
+from graphlib import TopologicalSorter
 from typing import Any, NamedTuple
 
 from postroom.core.markdown import describe_result
@@ -29,7 +30,9 @@ class FinishedPlan:
     id: str
     title: str
     summary: str
-    """The results of its last step, and of each revision."""
+    """The lead's latest description or first result, and the results of the later revisions."""
+    heading: str = ""
+    """The title that the lead has given the pull request, if any."""
     changes: str = ""
     """The results since the pull request was last published."""
     task: str = ""
@@ -70,18 +73,21 @@ def read_plan(git: Repository, plan: dict[str, Any]) -> FinishedPlan:
     else:
         findings = call("GET", f"/v1/todos/{result['step']}/report")["findings"]
     pull = PlanPull(**plan["pull_request"]) if plan["pull_request"] else None
-    summaries = _read_summaries(plan["steps"], result["step"])
-    published = list(summaries).index(pull.step) + 1 if pull and pull.step in summaries else 0
+    results = _read_results(plan["steps"], result["step"])
+    published = list(results).index(pull.step) + 1 if pull and pull.step in results else 0
+    titles = [title for each in results.values() if (title := _read_field(each, "title"))]
+    order = TopologicalSorter({step["id"]: step["after"] for step in plan["steps"]}).static_order()
     finished = FinishedPlan(
         id=plan["id"],
         title=plan["title"],
-        summary="\n\n".join(filter(None, summaries.values())),
-        changes="\n\n".join(filter(None, list(summaries.values())[published:])),
+        summary=summarize(list(results.values())),
+        heading=titles[0] if titles else "",
+        changes="\n\n".join(map(describe_result, list(results.values())[published:])).strip(),
         task=plan["task"] or "",
         start=PlanStart(**plan["start"]) if plan["start"] else None,
         pull_request=pull,
         step=result["step"],
-        steps=list(steps.values()),
+        steps=[steps[id] for id in order if id in steps],
         commit=result["commit"],
         work=work,
         findings=findings,
@@ -138,13 +144,29 @@ def find_last_step(steps: list[dict[str, Any]]) -> dict[str, Any]:
     return [step for step in wanted if step["id"] not in earlier][-1]
 
 
-def _read_summaries(steps: list[dict[str, Any]], checked_id: str) -> dict[str, str]:
+def summarize(results: list[object]) -> str:
+    """A result's `description` replaces all that came before it."""
+    parts: list[str] = []
+    for result in results:
+        if description := _read_field(result, "description"):
+            parts = [description]
+        elif text := describe_result(result):
+            parts.append(f"Revised: {text}" if parts else text)
+    return "\n\n".join(parts)
+
+
+def _read_field(result: object, name: str) -> str:
+    text = result.get(name) if isinstance(result, dict) else None
+    return text.strip() if isinstance(text, str) else ""
+
+
+def _read_results(steps: list[dict[str, Any]], checked_id: str) -> dict[str, object]:
     """Return the result of each step that was once the last, oldest first. It may have left no commit."""
     last_id = checked_id
     if any(checked_id in step["after"] for step in steps):
         last_id = find_last_step(steps)["id"]
     ids = [step["id"] for step in steps if step["work"] and step["work"]["is_whole_plan"] and step["id"] != last_id]
-    return {id: describe_result(call("GET", f"/v1/todos/{id}")["result"]) for id in [*ids, last_id]}
+    return {id: call("GET", f"/v1/todos/{id}")["result"] for id in [*ids, last_id]}
 
 
 def _refuse_foreign_code(git: Repository, works: list[Work], commit: str) -> None:

@@ -8,6 +8,7 @@ from typing import Any
 
 from postroom.core.listing import some_of
 from postroom.core.plans import PlanPull
+from postroom.core.request import call
 from postroom.core.settings import Settings
 from postroom.errors import Conflict, TooSlow, Unavailable
 from postroom.git.repository import Repository
@@ -102,8 +103,11 @@ class Follower:
         if plan["state"] == "stuck":
             self._say_once(f"The plan is stuck behind a step that did not succeed: {hint}")
         for step in plan["steps"]:
-            if step["blocked"] in ("answer", "approval"):
-                self._say_once(f"A step waits for your {step['blocked']}: postroom todo show {step['id']}")
+            if step["blocked"] == "approval":
+                self._say_once(f"A step waits for your approval: postroom todo show {step['id']}")
+            elif step["blocked"] == "answer":
+                question = call("GET", f"/v1/todos/{step['id']}")["questions"][-1]["question"]
+                self._say_once(f"A step asks: {question}\nTo answer: postroom todo answer {step['id']} TEXT")
         self._say_once(f"Waiting for the plan: {plan['counts'].get('done', 0)} of {len(plan['steps'])} steps are done.")
 
     def _publish(self, plan: dict[str, Any], *, has_pull: bool) -> str:

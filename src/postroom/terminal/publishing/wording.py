@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from postroom.checking.verify.evidence.model import Finding
@@ -52,7 +53,7 @@ def write_proposal(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, warni
     parts = [_list_steps(plan, scrubber), _write_report(plan, scrubber, commit=commit, warnings=warnings)]
     if plan.task:
         parts.insert(0, f"### Task\n\n{quote(clip(scrubber.text(plan.task), MAX_TASK))}")
-    title = inert_line(scrubber.text(plan.title))
+    title = inert_line(scrubber.text(plan.heading or plan.title))
     return Proposal(title, scrubber.text(plan.summary), sign_evidence("\n\n".join(parts)))
 
 
@@ -67,6 +68,8 @@ def _list_steps(plan: FinishedPlan, scrubber: Scrubber) -> str:
     for title, work in plan.steps[:MAX_STEPS]:
         line = f"- {prose(inert_line(scrubber.text(title)))}"
         if work:
+            if plan.work.is_whole_plan and work.commit != plan.work.commit:  # the last report replaces its warnings
+                work = replace(work, warnings=work.lasting_warnings)
             line += f" ({code_span(work.agent)}, {work.short_label})"
         lines.append(line)
     if len(plan.steps) > MAX_STEPS:

@@ -35,6 +35,8 @@ class StartReport:
     resumed: list[str] = field(default_factory=list)
     """Those of the started ones that have returned to their conversations."""
     failed: list[str] = field(default_factory=list)
+    unready: list[str] = field(default_factory=list)
+    """It shows neither its prompt nor a dialog that Postroom knows."""
     dialogs: dict[str, str] = field(default_factory=dict)
     """The question of each agent that waits for the user."""
 
@@ -155,6 +157,7 @@ class TeamStart:
             if is_settled or time.monotonic() > deadline:
                 break
             time.sleep(POLL_S)
+        report.unready = [name for name in report.started if not _is_settled(statuses.get(name, ""))]
         report.dialogs = {
             name: status.removeprefix("asks: ")
             for name, status in statuses.items()

@@ -224,7 +224,7 @@ def find_unexplained(whole: LineChanges, parts: Iterable[LineChanges]) -> list[s
         paths.update(changes)
         for file in changes.values():
             added.update(file.added)
-            removed.update(file.removed)
+            removed.update(file.removed, file.added)  # a conflict's resolution removes lines that a branch has added
     unexplained = []
     for path, file in whole.items():
         has_other_lines = (file.added - file.removed).keys() - added or (file.removed - file.added).keys() - removed
