@@ -61,7 +61,8 @@ async def test_the_largest_legitimate_requests_are_served(anna):
 
     [todo] = (await anna.request("POST", "/v1/todos/claim", {"queues": ["batch"]}))["todos"]
     ending = {"lease_id": todo["lease_id"], "result": ["x" * 20] * 500_000}
-    assert "over 1 MiB" in (await anna.request("POST", f"/v1/todos/{todo['id']}/complete", ending))["result"]
+    refusal = await anna.http.post(f"/v1/todos/{todo['id']}/complete", json=ending)
+    assert "the limit is 1 MiB" in refusal.json()["error"]["message"]
     outcomes = [{"id": f"td{n % 999}", "lease_id": "x", "result": {"ok": True}} for n in range(10_000)]
     assert len((await anna.request("POST", "/v1/todos/outcomes", {"outcomes": outcomes}))["results"]) == 10_000
 

@@ -70,7 +70,7 @@ def test_the_sandbox_learns_a_local_mirror_and_doctor_proves_the_boundary(begin,
     with serve_web(lambda _: Reply(200, b"")) as mirror:
         setup = f"""{sys.executable} -c 'import urllib.request as web; web.urlopen("{mirror}")'"""
         files = SHOP | {".postroom.toml": f'setup = """{setup}"""\ncheck = "make test"'}
-        said, runner = begin(files, ANTHROPIC_API_KEY="made-up", PIP_INDEX_URL=f"{mirror}/simple")
+        said, runner = begin(files, "--sandbox", ANTHROPIC_API_KEY="made-up", PIP_INDEX_URL=f"{mirror}/simple")
     assert "fails on broken code" in said
     assert runner["sandbox"]
     assert runner["allow_hosts"] == [urlsplit(mirror).netloc]

@@ -267,7 +267,7 @@ class _Publisher:
 
     def _preview(self, publication: Publication, proposal: wording.Proposal, commits: Sequence[str]) -> Publication:
         lines = [
-            f"Nothing was pushed. The branch {publication.branch} on {self._remote.shown_url} would have these commits,",
+            f"Nothing was pushed. {publication.branch} on {self._remote.shown_url} would have these commits,",
             f"for {publication.base} on {self._home.shown_url}:",
             self._list(commits),
         ]
