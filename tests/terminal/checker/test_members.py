@@ -1,5 +1,8 @@
 """The worktree of a team's member follows the plan of each step."""
 
+import sqlite3
+from contextlib import closing
+
 import pytest
 
 from terminal.checker.support import COMMIT, append_feature, do_step, feature, result_of
@@ -142,6 +145,16 @@ def test_a_last_step_whose_files_have_passed_runs_no_test(team):
     do_step(lead, last, ":")
     assert "has the work of both steps. 2 tests pass, 1 of them new." in result_of(team, plan)["text"]
     assert "Ran " not in (team.data / "checkers/lead.log").read_text()
+
+
+def test_a_plan_from_before_the_upgrade_goes_on_where_it_is(team):
+    ann = team.start_member("ann")
+    plan, tax = team.plan(tax=[])
+    with closing(sqlite3.connect(team.data / "postroom.db")) as database, database:
+        database.execute("update plans set start = ''")  # as the migration does
+    ann.do("echo begun > notes")
+    do_step(ann, tax, f"test -e notes; {feature('tax')}")
+    assert result_of(team, plan)["text"].startswith("Tested: agent/ann")
 
 
 def test_the_worktree_of_a_plain_run_is_never_moved(team):

@@ -128,6 +128,23 @@ def test_automatic_rounds_end_until_a_person_has_a_say(team, hosted, person, fol
     wait_until(lambda: "A step asks: Which job?" in follow.log.read_text())
 
 
+@on("github")
+def test_a_pull_request_that_is_merged_during_a_revision_gets_nothing_more(team, hosted, person, follow):
+    lead = team.start_member("lead")
+    plan, step = team.plan(tax=[])
+    follower = follow(plan)
+    await_push(hosted, do_step(lead, step, feature("tax")))
+    [pull] = hosted.pulls()
+    hosted.comment(pull.ref, "Add a fee")
+    revision = await_revision(team, plan, 1)
+    hosted.merge(pull.ref)
+    assert follower.wait(PATIENCE_S) == 0
+    assert "was merged. It lacks the plan's newer work" in follow.log.read_text()
+    do_step(lead, revision["id"], feature("fee"))
+    assert "Opened" in run(team, person, "publish").stdout
+    assert [pull.state for pull in hosted.pulls()] == ["merged", "open"]
+
+
 @on("gitea")
 def test_a_second_task_starts_from_todays_main_and_has_its_own_pull_request(team, hosted, person):
     lead = team.start_member("lead")

@@ -17,6 +17,7 @@ from postroom.terminal.publishing import hosting
 from postroom.terminal.publishing.publisher import PublishOptions, publish
 from postroom.terminal.publishing.remote import Remote
 from postroom.terminal.worktrees.plan_start import choose_start
+from requirements import require
 from standins.forges.driver import git
 from terminal.publishing.support import make_plan
 from unattended.issues.marks import on
@@ -392,3 +393,17 @@ def test_a_submodules_commit_that_only_a_worktree_has_is_refused(clone, hosted):
     with pytest.raises(Conflict, match="111111111111 of the submodule lib is not on its remote"):
         clone.publish()
     assert list(hosted.branches()) == ["main"]
+
+
+@on("github")
+def test_the_objects_of_git_lfs_are_uploaded_without_its_hook(clone, tmp_path):
+    require("git-lfs")
+    bare = tmp_path / "bare.git"
+    git(tmp_path, "clone", "--bare", clone.folder, bare)
+    git(bare, "symbolic-ref", "HEAD", "refs/heads/main")
+    git(clone.folder, "remote", "set-url", "origin", bare.as_uri())
+    git(clone.folder, "lfs", "install", "--local")
+    clone.step(".gitattributes", "*.bin filter=lfs -text\n")
+    clone.step("picture.bin", "large")
+    assert clone.publish().outcome == "pushed"
+    assert [file.read_text() for file in bare.glob("lfs/objects/*/*/*")] == ["large"]

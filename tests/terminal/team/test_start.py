@@ -11,6 +11,7 @@ import pytest
 from patience import PATIENCE_S
 from processes import wait_until
 from terminal.checker.support import CHECK, make_shop
+from terminal.team.office import STANDINS
 from unattended.runners.repositories import sh
 
 pytestmark = pytest.mark.matrix
@@ -211,6 +212,25 @@ def test_a_task_that_has_not_reached_the_lead_is_not_lost(office):
 
     office.hears_task()
     assert [plan["title"] for plan in office.ask("plan", "list")] == ["Add coupons", "Add gift cards"]
+
+
+def test_a_task_can_begin_at_another_branch_or_at_a_plans_result(office):
+    sh(office.shop, "git switch -qc develop; git commit -q --allow-empty -m Develop; git switch -q main")
+    office.behave(model=str(STANDINS / "teammate.py"))
+    office.variables["PYTHONPATH"] = "src"
+    assert "for develop." in office.start("--base", "develop", "Add gift cards")
+    first = office.ask("plan", "show")
+    assert first["start"]["commit"] == sh(office.shop, "git rev-parse develop")
+    wait_until(lambda: office.ask("plan", "show")["results"])
+
+    office.run("team", "start", "--on", first["id"], "Add coupons")
+
+    start = office.ask("plan", "show")["start"]
+    assert (start["commit"], start["target"]) == (
+        office.ask("plan", "show", first["id"])["results"][0]["commit"],
+        "develop",
+    )
+    assert "there is no branch devlop" in office.run("team", "start", "--base", "devlop", "Add more", code=1)
 
 
 def test_a_running_team_keeps_its_options(office):
