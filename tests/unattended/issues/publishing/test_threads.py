@@ -20,6 +20,8 @@ async def service(request, post, monkeypatch):
         monkeypatch.setenv("CHAT_TOKEN", service.authorization.split()[-1])
         source = {"name": "chat", "provider": request.param.__name__.lower(), "secrets": ["secret"], "queue": "desk"}
         source |= {"url": service.url, "token": "env:CHAT_TOKEN", "replies": True, "rule": [{"name": "everything"}]}
+        if request.param is Slack:
+            source["trusted_authors"] = ["U1"]
         post.settings.config.write_text(tomlkit.dumps({"source": [source]}))
         await post.let_pass(0)
         yield service
