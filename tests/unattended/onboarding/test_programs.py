@@ -91,7 +91,7 @@ def test_a_subscriber_is_asked_about_budgets(subscriber, tmp_path, monkeypatch, 
     assert dialog.confirm.called == has_subscription
     assert plan.limits.issue_budget_usd == budget_usd
     assert plan.tables.get("") == (None if budget_usd else {"daily_budget_usd": False, "issue_budget_usd": False})
-    assert ("at list prices" in describe_limits(plan.limits)) == bool(budget_usd)
+    assert ("at list prices" in describe_limits(plan.limits, plan.planned_runner)) == bool(budget_usd)
 
 
 @pytest.mark.parametrize("are_checks_proved", [True, False])
