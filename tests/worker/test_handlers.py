@@ -185,7 +185,7 @@ async def test_payloads_and_results_may_hold_common_types(anna):
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize("result", ["é" * 300_000, [0] * 90_000, "x" * 2**24], ids=["bytes", "values", "oversized"])
+@pytest.mark.parametrize("result", ["é" * 300_000, [0] * 90_000], ids=["bytes", "values"])
 async def test_reports_stay_within_the_body_limits(anna, result):
     statuses = set()
 
@@ -200,3 +200,12 @@ async def test_reports_stay_within_the_body_limits(anna, result):
     await drain(anna, handler, concurrency=12)
     assert {(await anna.get(id))["state"] for id in ids} == {"done"}
     assert statuses == {200}
+
+
+@pytest.mark.matrix
+async def test_a_result_beyond_the_body_limit_makes_a_dead_letter(anna):
+    [id] = await create(anna, "x")
+    await drain(anna, lambda todo: "x" * 2**24)
+    todo = await anna.get(id)
+    assert (todo["state"], todo["reason"]) == ("failed", "refused")
+    assert "its result was refused" in todo["note"]

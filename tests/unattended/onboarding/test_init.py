@@ -46,7 +46,7 @@ def test_init_is_idempotent_and_adds_further_repositories(github, gitlab, init, 
     file.parent.mkdir()
     file.write_text("\ufeff# mine\r\nport = 7000")
     shop, login = github.clone(tmp_path / "shop"), {"GH_LOGIN": github.tokens["bot"]}
-    code, said = init(shop, "--check", "make test", typed="y\nn\n", **login)
+    code, said = init(shop, "--check", "make test", "--no-sandbox", typed="y\nn\n", **login)
     assert code == 0, said
     assert "editing the workspace" in said
     first = file.read_text()
