@@ -112,7 +112,10 @@ def test_an_agent_in_a_terminal(shop, row):
         finally:
             team.close()
     is_refused = row.outcome == "failed" or row.is_sent_back
-    assert todo["state"] == ("claimed" if is_refused else "done"), output.text
+    if row.outcome == "no_verdict" and not is_refused:
+        assert (todo["state"], todo["blocked"]) == ("pending", "answer"), output.text
+    else:
+        assert todo["state"] == ("claimed" if is_refused else "done"), output.text
     verdict = "failed" if is_refused else row.outcome.replace("no_verdict", "unchecked")
     assert todo["work"]["verdict"] == verdict
 
