@@ -32,7 +32,7 @@ class Plan:
     id: str
     edits: set[int] = field(default_factory=set)
     state: str = "running"
-    pull: object = None
+    pull: object = field(default=None, repr=False)
     is_reviewed: bool = False
 
 
@@ -100,8 +100,10 @@ class Day:
         [plan.pull] = [pull for pull in self.hosted.pulls() if pull.head.endswith(plan.id[-6:])]
         plan.state = "published"
         fresh = self.clone()
-        diff = git(fresh, "diff", f"main...origin/{plan.pull.head}").splitlines()
-        assert find_edits("\n".join(line for line in diff if line.startswith("+"))) == plan.edits
+        head = f"origin/{plan.pull.head}"
+        base = git(fresh, "merge-base", "main", head).strip()
+        before, after = (find_edits(git(fresh, "grep", "-h", "", commit, "--", "*.txt")) for commit in (base, head))
+        assert after - before == plan.edits
         assert self.can_merge(fresh, plan)
         assert find_edits(self.read(fresh)) == self.on_main | plan.edits
         tests = [sys.executable, "-m", "unittest"]
