@@ -179,7 +179,7 @@ def _find_newest() -> str:
     if not plans:
         raise NotFound("there is no plan yet", hint="postroom todo list")
     if unfinished := [short(plan["id"]) for plan in plans[1:] if plan["state"] in ("running", "stuck")]:
-        click.echo(f"Older plans are unfinished too: {', '.join(unfinished)}", err=True)
+        click.echo(f"Other plans are unfinished too, such as {unfinished[0]}: postroom plan list", err=True)
     return str(plans[0]["id"])
 
 

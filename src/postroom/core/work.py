@@ -183,6 +183,12 @@ class Work(Checkout):
             return ""
         return "in the sandbox" if self.is_sandboxed else "without the sandbox"
 
+    def list_warnings_beside(self, last: "Work") -> list[str]:
+        """Return the warnings that still hold, given the work of the plan's last step."""
+        has_reason_for_lack = last.verdict == "incomplete" and self.dropped
+        is_superseded = last.is_whole_plan and self is not last and not has_reason_for_lack
+        return self.lasting_warnings if is_superseded else self.warnings
+
     def describe(self) -> str:
         """Return the verdict, each warning and the place, for a message."""
         lines = [f"Verdict: {self.headline}", *(f"⚠️ {warning}" for warning in self.warnings)]

@@ -110,3 +110,11 @@ def test_the_lead_can_choose_the_title_and_replace_the_description():
     assert describe(make_plan(heading="Add peek()")).startswith("Add peek()\n")
     assert summarize(["Adds a", None, "Adds b"]) == "Adds a\n\nRevised: Adds b"
     assert summarize(["Adds a", {"summary": "Renames a", "description": "Adds b"}]) == "Adds b"
+
+
+def test_a_step_counts_only_the_warnings_that_the_last_report_has_not_replaced():
+    earlier = Work(agent="ann", verdict="passed", commit="a" * 40, warnings=["a", "b"], lasting_warnings=["b"])
+    last = Work(agent="lead", verdict="passed", commit="b" * 40, warnings=["c", "d"], is_whole_plan=True)
+    text = describe(make_plan(earlier, last))
+    assert "(`ann`, checked, 1 warning)" in text
+    assert "(`lead`, checked, 2 warnings)" in text

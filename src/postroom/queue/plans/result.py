@@ -85,10 +85,7 @@ def _judge(
     work = last[last_id]
     warnings = []
     for id, other in works.items():
-        has_reason_for_lack = work.verdict == "incomplete" and other.dropped
-        is_superseded = work.is_whole_plan and other is not work and not has_reason_for_lack
-        lines = other.lasting_warnings if is_superseded else other.warnings
-        warnings += [f"{steps[id].name}: {line}" for line in lines]
+        warnings += [f"{steps[id].name}: {line}" for line in other.list_warnings_beside(work)]
     if len({other.commit for other in last.values()}) > 1 and all(steps[id].is_merged for id in last):
         names = some_of([steps[id].name for id in last])
         text = f"Not tested as a whole{place}: the pull requests of {names} were merged one by one."

@@ -75,13 +75,13 @@ def read_plan(git: Repository, plan: dict[str, Any]) -> FinishedPlan:
     pull = PlanPull(**plan["pull_request"]) if plan["pull_request"] else None
     results = _read_results(plan["steps"], result["step"])
     published = list(results).index(pull.step) + 1 if pull and pull.step in results else 0
-    titles = [title for each in results.values() if (title := _read_field(each, "title"))]
+    first_result = next(iter(results.values()))
     order = TopologicalSorter({step["id"]: step["after"] for step in plan["steps"]}).static_order()
     finished = FinishedPlan(
         id=plan["id"],
         title=plan["title"],
         summary=summarize(list(results.values())),
-        heading=titles[0] if titles else "",
+        heading=_read_field(first_result, "title"),
         changes="\n\n".join(map(describe_result, list(results.values())[published:])).strip(),
         task=plan["task"] or "",
         start=PlanStart(**plan["start"]) if plan["start"] else None,

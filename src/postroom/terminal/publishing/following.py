@@ -48,6 +48,7 @@ class Follower:
         self._show = show
         self._said: set[str] = set()
         self._seen: object = None
+        self._step_count = 0
         self._next_poll_at = 0.0
 
     def run(self) -> str:
@@ -64,6 +65,9 @@ class Follower:
             seen = (plan["state"], [(step["status"], step["blocked"]) for step in plan["steps"]])
             if seen == self._seen and time.monotonic() < self._next_poll_at:
                 return ""
+            if len(plan["steps"]) != self._step_count:  # what stops a further revision has to be said again
+                self._said.clear()
+            self._step_count = len(plan["steps"])
             self._seen = seen
             self._next_poll_at = time.monotonic() + FORGE_POLL_S
             with explaining_errors():

@@ -19,7 +19,7 @@ from postroom.terminal.publishing.finished_plan import find_last_step
 MAX_TITLE = 120
 MAX_STEPS = 40
 _OF_FINISHED = (
-    "This is a revision of the plan, whose result is in your folder. Your `result` is shown to its reviewers, so say "
+    "This is a revision of a finished plan. Your `result` is shown to its reviewers, so say "
     "what has changed, and answer any question. If the plan's first result is no longer true, also give `complete` a "
     "new `description`."
 )
@@ -91,11 +91,10 @@ def add_revision(plan: Plan, feedback: Feedback, *, text: str = "", is_asked: bo
 
 
 def _introduce(plan: Plan) -> str:
+    """The steps' titles are left out: one may be untrusted, and the revision is not."""
     if plan["state"] == "done":
         return _OF_FINISHED
-    steps = [
-        f"{step['id']} ({step['status']}, {step['assignee'] or 'anybody'}): {step['title']}" for step in plan["steps"]
-    ]
+    steps = [f"{step['id']} ({step['status']}, {step['assignee'] or 'anybody'})" for step in plan["steps"]]
     if len(steps) > MAX_STEPS:
         steps[MAX_STEPS:] = [f"and {len(steps) - MAX_STEPS:,} more"]
     return "\n".join([_OF_RUNNING, *steps])

@@ -68,8 +68,7 @@ def _list_steps(plan: FinishedPlan, scrubber: Scrubber) -> str:
     for title, work in plan.steps[:MAX_STEPS]:
         line = f"- {prose(inert_line(scrubber.text(title)))}"
         if work:
-            if plan.work.is_whole_plan and work.commit != plan.work.commit:  # the last report replaces its warnings
-                work = replace(work, warnings=work.lasting_warnings)
+            work = replace(work, warnings=work.list_warnings_beside(plan.work))
             line += f" ({code_span(work.agent)}, {work.short_label})"
         lines.append(line)
     if len(plan.steps) > MAX_STEPS:
