@@ -14,6 +14,7 @@ from postroom.cli.first_steps import advising_init
 from postroom.cli.output import Column, short
 from postroom.core.money import cost_of, dollars
 from postroom.core.request import call
+from postroom.core.requirement_results import describe_requirements
 
 ISSUES = [
     Column("ISSUE", lambda issue: issue["name"]),
@@ -105,7 +106,8 @@ def describe_check(run: dict[str, Any]) -> str:
 def describe_evidence(evidence: list[dict[str, Any]]) -> str:
     marks = {"good": "✓", "failure": "✗", "warning": "!", "note": "·"}
     summary = Summary([Finding(**values) for values in evidence])
-    return "\n".join(f"{marks[line.level]} {line.text}" for line in summary.lines + summary.folded)
+    lines = [f"{marks[line.level]} {line.text}" for line in summary.lines + summary.folded]
+    return "\n".join([*lines, *describe_requirements(summary.requirements)])
 
 
 def _show(issue: dict[str, Any]) -> None:

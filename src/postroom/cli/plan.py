@@ -10,6 +10,7 @@ from postroom.cli import output, plan_details
 from postroom.cli.command import QUEUE, Group, Id, WrongUsage, remember
 from postroom.cli.output import Column, age, short
 from postroom.cli.tree import draw_tree
+from postroom.cli.work import draw_requirements
 from postroom.core import caller
 from postroom.core.files import decode, expand_path, normalize_newlines
 from postroom.core.request import call, call_with_checkout
@@ -216,6 +217,7 @@ def _show(plan: Plan, preface: str = "") -> None:
     lines.append(draw_tree(plan["steps"]))
     if plan.get("spans"):
         lines.append(output.clean(plan_details.describe_spending(plan)))
+    lines += draw_requirements(plan.get("requirements", []))
     lines += [output.clean(f"⚠️ {warning}") for warning in _list_warnings(plan)]
     for result in plan.get("results", ()):
         lines.append(click.style(output.clean(result["text"]), fg="green" if result["is_green"] else "yellow"))

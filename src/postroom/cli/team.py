@@ -13,6 +13,7 @@ from postroom.cli import background, output
 from postroom.cli.command import Command, Duration, Group, Id, WrongUsage, remember
 from postroom.cli.team_options import GivenOptions, choose_options, refuse_what_cannot_work
 from postroom.core.address import find_daemon
+from postroom.core.checklist import read_requirements
 from postroom.core.console import say, warn
 from postroom.core.version import require_same_daemon
 from postroom.errors import Conflict, Invalid, NotFound, PostroomError, TooLarge
@@ -204,6 +205,7 @@ def _refuse_wrong_task(task: str | None) -> None:
         raise WrongUsage("the task is empty", hint='postroom team start "Add gift cards"')
     if len(task.encode()) > MAX_TASK_BYTES:
         raise TooLarge(f"a task may have at most {MAX_TASK_BYTES:,} bytes", hint="save it in a file, and name that")
+    read_requirements(task)  # so that too many are refused before anything starts
 
 
 def _warn_of_problems(record: Team) -> None:

@@ -6,7 +6,7 @@ from postroom.cli import output
 from postroom.cli.command import remember
 from postroom.cli.output import Column, age, ago, short
 from postroom.cli.tree import OTHER_WAITS, describe_waits
-from postroom.cli.work import draw_work, has_check, label_of
+from postroom.cli.work import draw_requirements, draw_work, has_check, label_of
 from postroom.core.listing import some_of
 
 Todo = dict[str, Any]
@@ -54,6 +54,16 @@ def columns_for(todos: list[Todo]) -> list[Column]:
     return [*COLUMNS, VERDICT] if any(map(has_check, todos)) else list(COLUMNS)
 
 
+def _draw_requirements(todo: Todo) -> list[str]:
+    if todo["state"] == "done" and todo.get("work") and todo["work"].get("requirements"):
+        return [f"  {line}" for line in draw_requirements(todo["work"]["requirements"])]
+    lines = []
+    for requirement in todo.get("requirements", ()):
+        withdrawal = f" (withdrawn by {requirement['withdrawn_by']})" if requirement["withdrawn_by"] else ""
+        lines.append(output.indent(f"{requirement['number']}. {requirement['text']}{withdrawal}"))
+    return ["  requirements", *lines] if lines else []
+
+
 def show_todo(todo: Todo, work: dict[str, Any] | None = None) -> None:
     state = say_state(todo)
     if state == "running":
@@ -81,6 +91,7 @@ def show_todo(todo: Todo, work: dict[str, Any] | None = None) -> None:
     if todo.get("work"):
         blocks += ["  work", *draw_work(todo)]
     blocks += [f"  {name}\n{output.indent(todo[name])}" for name in ("payload", "result") if todo[name] is not None]
+    blocks += _draw_requirements(todo)
     for each in todo["after"]:
         blocks.append(f"  after {short(each['id'])}, {each['standing']}: {output.clean(each['title'])}")
         result = (

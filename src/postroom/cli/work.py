@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from postroom.cli import output
+from postroom.core.text import printable
 
 if TYPE_CHECKING:
     from postroom.core.work import Work
@@ -25,6 +26,15 @@ def label_of(holder: dict[str, Any]) -> str | None:
 def has_check(holder: dict[str, Any]) -> bool:
     work = read_work(holder)
     return bool(work and work.check)
+
+
+def draw_requirements(results: list[dict[str, Any]]) -> list[str]:
+    """Return a line for each requirement, and for each of its tests."""
+    if not results:
+        return []
+    from postroom.core.requirement_results import RequirementResult, describe_requirements  # slow to import
+
+    return [printable(line) for line in describe_requirements(list(map(RequirementResult.from_json, results)))]
 
 
 def draw_work(holder: dict[str, Any]) -> list[str]:

@@ -78,7 +78,14 @@ class ClaimVerbs(TodoVerbs):
         response = await self._send("POST /v1/todos/heartbeats", {"leases": to_rows("todos", todos, lease)})
         return list(response["results"])
 
-    async def complete(self, id: str | Todo, lease_id: str | None = None, *, result: Any = None) -> Todo:
+    async def complete(
+        self,
+        id: str | Todo,
+        lease_id: str | None = None,
+        *,
+        result: Any = None,
+        tests: Mapping[int, str | Sequence[str]] | None = None,
+    ) -> Todo:
         """Complete a claimed todo. Idempotent: the first result stays. Raise `Conflict` if the lease was lost.
 
         Under `postroom run --check`, wait for the verdict, and raise `CheckFailed` if the work is sent back.
@@ -86,8 +93,9 @@ class ClaimVerbs(TodoVerbs):
         Args:
             lease_id: Needed if you pass an id rather than the claimed `Todo`. Likewise in `fail`, `release` and `ask`.
             result: Up to 1 MiB of JSON. A larger one raises `Invalid`, and you still hold the todo.
+            tests: The tests for each [requirement](../terminal/requirements.md), by its number.
         """
-        todo = await self._end("POST /v1/todos/{id}/complete", id, lease_id, result=result)
+        todo = await self._end("POST /v1/todos/{id}/complete", id, lease_id, result=result, tests=tests)
         while todo["state"] != "done" and (work := todo.get("work")) and work["agent"] == todo["owner"]:
             todo = await self._on_todo("POST /v1/todos/{id}/await-verdict", todo, wait_s=MAX_WAIT_S)
         return todo

@@ -1,6 +1,6 @@
 """What the client takes and returns."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -45,6 +45,7 @@ class NewTodo:
     wait_for: WaitFor | None = None
     plan: str | None = None
     revises: str | None = None
+    requirements: Sequence[str | int] | None = None
     subject: str | None = None
     trusted: bool | None = None
     id: str | None = None
@@ -133,6 +134,8 @@ class Work(Record):
     """The warnings that the check of a later step cannot clear."""
     dropped: list[str]
     """The ids of the earlier steps whose work the agent has merged, and then removed entirely on purpose."""
+    requirements: list[dict[str, Any]]
+    """The todo's [requirements, with their tests](../terminal/requirements.md#in-json)."""
     run_id: str | None
     """The run that has done the work, if a runner has done it."""
     has_foreign_code: bool
@@ -185,6 +188,8 @@ class Todo(Record):
     after: list[Predecessor]
     """Its predecessors, with their results."""
     work: Work | None
+    requirements: list[dict[str, Any]]
+    """Each has a `number` and a `text`. See [requirements](../terminal/requirements.md)."""
     merge_command: str | None
     """A shell command that merges the predecessors' commits in the caller's repository."""
     warnings: list[str]

@@ -59,6 +59,8 @@ class Plan(Record):
     """Oldest first. Empty in lists."""
     results: list[PlanResult]
     """One for each repository in which the steps have left commits. Empty in lists, and until the plan is done."""
+    requirements: list[dict[str, Any]]
+    """Its [requirements, with their tests](../terminal/requirements.md#in-json). Empty in lists."""
     added: int
     """How many steps the call has created."""
     task: str | None

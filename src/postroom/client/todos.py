@@ -1,7 +1,7 @@
 """The verbs that create, read and manage todos."""
 
 import asyncio
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
 from types import EllipsisType
@@ -48,6 +48,7 @@ class TodoVerbs(Verbs):
         wait_for: WaitFor | None = None,
         plan: str | None = None,
         revises: str | None = None,
+        requirements: Sequence[str | int] | None = None,
         subject: str | None = None,
         trusted: bool | None = None,
         id: str | None = None,
@@ -72,6 +73,7 @@ class TodoVerbs(Verbs):
             wait_for: With `done`, this todo does not wait until the pull requests of `after` are merged.
             plan: The id of a plan that the todo [joins](../queue/plans.md#add-steps).
             revises: The id of a predecessor whose work the todo is meant to change.
+            requirements: Up to 50 [sentences](../terminal/requirements.md), for which `complete` has to name tests.
             subject: Todos with the same subject run one at a time, in order.
             trusted: False makes runners wait for approval.
             id: Your own id, starting with `td_`. Repeating the call then returns the same todo, even a finished one.
@@ -95,6 +97,7 @@ class TodoVerbs(Verbs):
             "wait_for": wait_for,
             "plan": plan,
             "revises": revises,
+            "requirements": requirements,
             "subject": subject,
             "trusted": trusted,
             "id": id,

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from postroom.core.plans import PlanStart
+from postroom.core.requirements import Requirement
 from postroom.core.work import Checkout, Work, command_to_approve
 
 Kind = Literal["start", "completion", "verify"]
@@ -136,6 +137,11 @@ class CheckRequest(Lineage):
     """The topics of the earlier refusals. None of them is a reason to send the todo back again."""
     result: str = ""
     """The beginning of what the agent has said with its completion."""
+    requirements: list[Requirement] = field(default_factory=list)
+    """Empty unless this is a completion."""
+    tests: dict[str, list[str]] = field(default_factory=dict)
+    """What the completion has named for them."""
+    plan_has_requirements: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

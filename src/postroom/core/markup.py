@@ -79,6 +79,14 @@ def inert_line(text: str, *, limit: int = 200) -> str:
     return line if len(line) <= limit else line[: limit - 1] + "…"
 
 
+def escape_line(text: str, *, limit: int = 1000) -> str:
+    """Return untrusted text as Markdown that shows it as it was typed. Only its code spans take effect."""
+    parts = []
+    for number, part in enumerate(re.split(r"(?<!`)`([^`]+)`(?!`)", inert_line(text, limit=limit))):
+        parts.append(code_span(part, limit=limit) if number % 2 else re.sub(r"[\\`*_~\[\]$<]", r"\\\g<0>", inert(part)))
+    return "".join(parts)
+
+
 def prose(text: str, *, issue: str = "") -> str:
     """Return untrusted Markdown that can stand before our own. Code can be copied, and links to issues work.
 

@@ -7,6 +7,7 @@ from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Literal, NamedTuple, Self
 
 from postroom.core.listing import some_of
+from postroom.core.requirement_results import RequirementResult
 from postroom.core.text import printable
 
 Verdict = Literal["checking", "failed", "incomplete", "passed", "old_failures", "unchanged", "unchecked", "by_hand"]
@@ -105,6 +106,8 @@ class Work(Checkout):
     """The ids of the earlier steps whose work the agent has merged, and then removed entirely on purpose."""
     test_reasons: dict[str, str] = field(default_factory=dict)
     """Why tests were removed, skipped or changed, so that later steps are not asked about them again."""
+    requirements: list[RequirementResult] = field(default_factory=list)
+    """The todo's requirements, with their tests."""
     run_id: str | None = None
     """The run that has done the work, if a runner has done it."""
     has_foreign_code: bool = False
@@ -126,6 +129,7 @@ class Work(Checkout):
         known = select_fields(cls, values)
         if known.get("tests"):
             known["tests"] = SuiteCounts(**select_fields(SuiteCounts, known["tests"]))
+        known["requirements"] = list(map(RequirementResult.from_json, known.get("requirements", ())))
         return cls(**known)
 
     def dump(self) -> str:

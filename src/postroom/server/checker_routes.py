@@ -1,6 +1,6 @@
 """HTTP for the checkers that `postroom run --check` starts. A checker is no agent, so it calls with a token alone."""
 
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Query, Request
 from pydantic import Field
@@ -28,6 +28,7 @@ class WorkReport(CheckReport):
     base: Annotated[str, Field(description="The commit with which the work was compared.")] = ""
     diff: str = ""
     is_diff_cut: bool = False
+    catalog: dict[str, Any] | None = None
 
 
 class Answer(CheckAnswer):

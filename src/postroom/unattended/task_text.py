@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from postroom.core.checklist import read_requirements
 from postroom.core.text import printable
 
 MAX_CHARACTERS = 60_000
@@ -20,4 +21,10 @@ def todo_for(text: str, runner: str, queues_by_runner: Mapping[str, Sequence[str
     title = printable(" ".join(heading.split())) or "A task"
     if len(title) > MAX_TITLE:
         title = f"{title[: MAX_TITLE - 1]}…"
-    return {"queue": queue, "title": title, "payload": {"text": text}, "assignee": runner if is_shared else None}
+    return {
+        "queue": queue,
+        "title": title,
+        "payload": {"text": text},
+        "assignee": runner if is_shared else None,
+        "requirements": read_requirements(text),
+    }

@@ -1,11 +1,12 @@
 """Run what a step's verdict needs. `verdict.py` turns the result into the todo's `work`, and runs nothing."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from postroom.checking.steps.step import Step
 from postroom.checking.verify.change_check import ChangeToCheck, CheckedChange, check_change
 from postroom.checking.verify.earlier.work import Loss
+from postroom.checking.verify.evidence.catalog import Catalog
 from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.outcome import Cause, Outcome
 from postroom.checking.verify.reporting.assessment import Assessment
@@ -29,6 +30,7 @@ class StepResult:
     is_blind: bool = False
     """The obstacle is that the checks pass whatever the code is."""
     counts: SuiteCounts | None = None
+    catalog: Catalog = field(default_factory=Catalog)
     lost_tests: Sequence[Finding] = ()
     """The removed, skipped and changed tests that need a reason."""
     losses: Sequence[Loss] | None = None
@@ -80,6 +82,7 @@ def _describe(assessment: Assessment) -> StepResult:
         outcome=assessment.outcome,
         findings=assessment.evidence(),
         explanation=assessment.explain_failures(),
+        catalog=assessment.catalog(),
         cause=assessment.cause,
         obstacle=assessment.obstacle,
         is_blind=bool(assessment.blindness) and assessment.blindness == assessment.obstacle,

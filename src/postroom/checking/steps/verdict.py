@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import NamedTuple
 
-from postroom.checking.steps import lost_tests
+from postroom.checking.steps import lost_tests, requirements
 from postroom.checking.steps.check import StepResult
 from postroom.checking.steps.lost_tests import list_reasons
 from postroom.checking.steps.step import Step
@@ -16,6 +16,7 @@ from postroom.checking.verify.evidence.wording import on_one_line
 from postroom.checking.verify.outcome import Cause, Outcome
 from postroom.checking.verify.reporting.summary import list_lines
 from postroom.core.listing import some_of
+from postroom.core.requirement_results import RequirementResult, list_warnings
 from postroom.core.work import Verdict, Work
 
 
@@ -32,6 +33,8 @@ class Completion:
     """The topics for which the step was sent back. None of them sends it back again."""
     reasons: Mapping[str, str] = field(default_factory=dict)
     """What earlier attempts at the same work have answered for. See `list_reasons`."""
+    claims: Sequence[RequirementResult] = ()
+    """The todo's requirements, with the tests that are named for them."""
     is_final: bool = False
     """The agent cannot get another turn, so nothing is sent back only to hear its reason."""
 
@@ -55,7 +58,12 @@ def judge_step(step: Step, result: StepResult, completion: Completion) -> Judgem
     """A todo with a check is done if it has passed, has only old failures, or has changed nothing."""
     verdict, summary = _choose_verdict(step, result)
     work = replace(
-        completion.work, verdict=verdict, summary=summary, base=step.base.commit, is_whole_plan=step.is_whole_plan
+        completion.work,
+        verdict=verdict,
+        summary=summary,
+        base=step.base.commit,
+        is_whole_plan=step.is_whole_plan,
+        requirements=requirements.confirm(completion.claims, result.catalog),
     )
     is_refused = verdict == "failed" or (verdict == "unchecked" and bool(work.check))
     losses = step.losses if result.losses is None else result.losses
@@ -79,9 +87,11 @@ def judge_step(step: Step, result: StepResult, completion: Completion) -> Judgem
     gone = [loss for loss in losses if loss.is_whole]
     # The steps after an incomplete one look for the same work again, and give their own warning.
     lasting = [finding for finding in findings if finding.kind in ABOUT_PLAN and not (gone and finding.remark)]
+    unconfirmed = [] if is_refused else list_warnings(work.requirements)
     work = replace(
         work,
-        warnings=[*list_lines(findings, "warning"), *work.warnings],
+        requirements=requirements.add_reasons(work.requirements, reason, told=completion.told),
+        warnings=[*unconfirmed, *list_lines(findings, "warning"), *work.warnings],
         lasting_warnings=[*list_lines(lasting, "warning"), *work.warnings],
         dropped=list_dropped(gone),
         test_reasons=list_reasons(map(add_reason, result.lost_tests)),
@@ -135,14 +145,18 @@ def _choose_verdict(step: Step, result: StepResult) -> tuple[Verdict, str]:
 
 
 def _send_back_once(work: Work, result: StepResult, losses: Sequence[Loss], completion: Completion) -> Judgement | None:
-    """Return a refusal for the lost work and the lost tests that the agent has not answered for."""
+    """Return a refusal for the lost work, lost tests and requirements that the agent has not answered for."""
     untold = list_untold(losses, completion)
     settled = {*completion.told, *completion.reasons}
     tests = lost_tests.find_unexplained(result.lost_tests, result=completion.result, settled=settled)
+    unanswered = requirements.find_unanswered(work.requirements, told=completion.told)
+    if problems := [*list_lines(tests, "warning"), *requirements.list_problems(unanswered)]:
+        work = replace(work, verdict="failed", summary="; ".join(problems))
     texts = []
     if tests:
-        work = replace(work, verdict="failed", summary="; ".join(list_lines(tests, "warning")))
         texts.append(lost_tests.ask_to_restore_tests(tests))
+    if unanswered:
+        texts.append(requirements.ask_for_tests(unanswered))
     if untold:
         work = replace(work, verdict="incomplete", summary=summarize(untold))
         texts.insert(0, ask_to_restore(untold))
@@ -150,6 +164,7 @@ def _send_back_once(work: Work, result: StepResult, losses: Sequence[Loss], comp
         return None
     # The next completion's result replaces this one, and need not name the same tests again.
     topics = [loss.topic for loss in untold] + list(list_reasons(result.lost_tests))
+    topics += map(requirements.topic_of, unanswered)
     return Judgement(work, result.findings, is_refused=True, text="\n".join(texts), topics=topics)
 
 

@@ -38,6 +38,7 @@ ROUTES = {
     "/swarm/send": PAYLOAD,
     "/v1/todos/batch": BULK,
     "/v1/plans": BULK,
+    "/v1/plans/{id}/steps": BULK,
     "/v1/todos/heartbeats": Limit(bytes=4 * MIB, values=100_000),
     # Oversized results are replaced and long notes truncated, so that finished work is not lost.
     "/v1/todos/outcomes": BULK,

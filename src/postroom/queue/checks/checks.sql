@@ -212,7 +212,10 @@ order by id desc
 limit 1;
 
 -- name: about_todo
-select title, linked, repository from todos
+select title, linked, repository, requirements, exists (
+  select 1 from plan_steps join plans on plans.id = plan_id where todo_id = todos.id and plans.requirements is not null
+)
+from todos
 where id = :todo_id;
 
 -- name: held

@@ -53,6 +53,8 @@ class StoredReport:
     findings: list[Any]
     base: str | None = None
     """The commit since which the report accounts for the changes."""
+    catalog: dict[str, Any] | None = None
+    """Internal: the tests that have run, if the plan's last step may need them for its requirements."""
 
 
 class CheckAnswer(Input):

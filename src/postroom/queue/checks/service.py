@@ -227,7 +227,7 @@ class Checks:
     async def get_report(self, caller: Caller, id: str) -> StoredReport:
         stored = await self.read_report(await self._todos.get(caller, id))
         report = from_json(stored) if stored else {}
-        return StoredReport(report.get("findings", []), report.get("base"))
+        return StoredReport(report.get("findings", []), report.get("base"), report.get("catalog"))
 
     async def read_report(self, todo: Todo) -> str | None:
         """Return the JSON of the report that belongs to a todo's verdict."""

@@ -9,6 +9,7 @@ from pydantic_core import to_json
 from postroom.core.check_requests import CheckProgress, CheckRequest, Kind, Lineage, Start
 from postroom.core.db import Database, Row, Transaction
 from postroom.core.ids import new_id
+from postroom.core.requirements import load_requirements
 from postroom.core.text import clean
 from postroom.core.work import Work
 from postroom.queue.checks.model import Check, CheckAnswer, Checker, NewChecker
@@ -195,7 +196,10 @@ class CheckStore:
     async def describe(self, check: Check) -> CheckRequest:
         """Return a request with all that its checker has to know about the todo."""
         rows = await self._db.run("checks.about_todo", todo_id=check.todo_id)
-        title, is_linked, repository = rows[0] if rows else (None, False, None)
+        title, is_linked, repository, requirements, plan_has_requirements = rows[0] if rows else (None,) * 5
+        proposal = None
+        if check.kind == "completion":
+            _, proposal = await Proposals(self._db).latest(str(check.todo_id), check.lease_id)
         lineage = await read_lineage(self._db, check.todo_id) if check.todo_id and is_linked else Lineage()
         refusals = await self._db.run("checks.sent_back_once", todo_id=check.todo_id)
         plan_starts = await self._db.run("checks.plan_starts", todo_id=check.todo_id) if is_linked else []
@@ -211,7 +215,10 @@ class CheckStore:
             repository=repository,
             held=dict(held),
             told=[topic for (answer,) in refusals for topic in CheckAnswer.model_validate_json(answer).topics],
-            result=await self._read_result(check),
+            result=_describe_result(proposal.result) if proposal else "",
+            requirements=list(load_requirements(requirements)) if proposal else [],
+            tests=proposal.tests if proposal and proposal.tests else {},
+            plan_has_requirements=bool(plan_has_requirements),
             starts=await self.starts(check.todo_id),
             plan_starts=[read_start(answer) for (answer,) in plan_starts],
         )
@@ -219,14 +226,12 @@ class CheckStore:
     async def _read_checks(self, statement: str, **values: str | None) -> list[Check]:
         return [Check(*row) for row in await self._db.run(f"checks.{statement}", **values)]
 
-    async def _read_result(self, check: Check) -> str:
-        if check.kind != "completion":
-            return ""
-        _, proposal = await Proposals(self._db).latest(str(check.todo_id), check.lease_id)
-        if proposal is None or proposal.result is None:
-            return ""
-        text = proposal.result if isinstance(proposal.result, str) else to_json(proposal.result).decode()
-        return text[:MAX_RESULT]
+
+def _describe_result(result: object) -> str:
+    if result is None:
+        return ""
+    text = result if isinstance(result, str) else to_json(result).decode()
+    return text[:MAX_RESULT]
 
 
 def read_start(answer: str) -> Start:

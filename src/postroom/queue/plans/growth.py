@@ -7,9 +7,11 @@ from dataclasses import dataclass
 from postroom.core.auth.model import Caller
 from postroom.core.graph import find_reachable
 from postroom.core.plans import REVISION
+from postroom.core.requirements import RequirementList
 from postroom.errors import Conflict, Forbidden, Invalid, TooLarge
-from postroom.queue.plans.model import NewSteps, PlanStep, StoredPlan
+from postroom.queue.plans.model import NewSteps, PlanStep, StoredPlan, find_last_step
 from postroom.queue.plans.plan_file import MAX_STEPS
+from postroom.queue.plans.requirements import add_requirements, give_shares, save_requirements
 from postroom.queue.plans.resolve import name_steps, new_todos
 from postroom.queue.plans.store import Member, PlanStore, dump
 from postroom.queue.todos import scope
@@ -32,6 +34,7 @@ class _OpenPlan:
     steps: dict[str, PlanStep]
     last: PlanStep | None
     """The step that comes after all others, if there is one."""
+    requirements: RequirementList
 
     @property
     def is_finished(self) -> bool:
@@ -60,6 +63,7 @@ class PlanGrowth:
         plans = {id: await _open(tx, caller, id) for id in sorted(groups)}
         for id, plan in plans.items():
             _start_from_result(plan, groups[id])
+            give_shares(plan.requirements, groups[id])
         results = await self._todos.create_in(tx, drafts)
         inserted = {result.todo.id for result in results if result.is_inserted}
         for id, plan in plans.items():
@@ -76,12 +80,19 @@ class PlanGrowth:
             if member.digest != named[ref].digest:
                 raise Conflict(f"the plan has another step called {ref!r}", field="steps", hint="choose another ref")
         fresh = new_todos(named, known)
+        for number in new.withdraws:
+            plan.requirements.withdraw(number)
+        add_requirements(plan.requirements, caller, new.requirements, queues=plan.stored.queues)
         if not fresh:
+            if plan.is_finished and tuple(plan.requirements.requirements) != plan.stored.requirements:
+                raise Conflict("the plan is finished, so no check would see this", field="steps", hint="add a step too")
+            await save_requirements(tx, caller, id, plan.requirements.requirements)
             return 0
         todos = scope.limit_trust(caller, [todo.model_copy(update={"plan": id}) for todo in fresh.values()])
         await self._todos.check_new(caller, todos, tx)
         drafts = [Draft(todo=todo, created_by=caller.name, repository=caller.repository) for todo in todos]
         _start_from_result(plan, drafts)
+        give_shares(plan.requirements, drafts)
         if not all(result.is_inserted for result in await self._todos.create_in(tx, drafts)):
             raise Conflict("another todo has the idempotency key of a step", field="steps")
         names = {draft.id: (ref, named[ref].digest) for ref, draft in zip(fresh, drafts, strict=True)}
@@ -130,6 +141,7 @@ class PlanGrowth:
             start=dump(request.start) if request else None,
             feedback=dump(request.feedback) if request else None,
         )
+        await save_requirements(tx, caller, plan.stored.id, plan.requirements.requirements)
 
 
 async def _group_by_plan(tx: TodoTransaction, caller: Caller, drafts: Sequence[Draft]) -> dict[str, list[Draft]]:
@@ -152,20 +164,20 @@ async def _open(tx: TodoTransaction, caller: Caller, id: str) -> _OpenPlan:
     stored = await store.find(caller, id)
     members = await store.members(id)
     refs = {member.todo_id: ref for ref, member in members.items()}
-    if last := _find_last(await store.steps(caller, refs)):
+    if last := find_last_step(await store.steps(caller, refs)):
         await Dependencies(tx).mark([last.id])  # now it cannot be completed before the new steps are stored
     steps = await store.steps(caller, refs)
     agents = {stored.created_by, *(step.owner for step in steps), *(step.assignee for step in steps)}
     if caller.role != "admin" and caller.name not in agents:
         raise Forbidden(f"only {stored.created_by}, admins and the agents of its steps may add to plan {id}")
-    return _OpenPlan(stored=stored, members=members, steps={step.id: step for step in steps}, last=_find_last(steps))
-
-
-def _find_last(steps: Sequence[PlanStep]) -> PlanStep | None:
-    wanted = [step for step in steps if step.status != "cancelled"]
-    earlier = find_reachable({step.id: step.after for step in steps}, [step.id for step in wanted])
-    ends = [step for step in wanted if step.id not in earlier]
-    return ends[0] if len(ends) == 1 else None
+    has_work = any(step.status == "done" for step in steps)
+    return _OpenPlan(
+        stored=stored,
+        members=members,
+        steps={step.id: step for step in steps},
+        last=find_last_step(steps),
+        requirements=RequirementList(stored.requirements, author=caller.name, has_work=has_work),
+    )
 
 
 def _resolve_stored(new: NewSteps, members: Mapping[str, Member]) -> NewSteps:

@@ -7,6 +7,7 @@ from typing import Any
 
 from pydantic_core import from_json
 
+from postroom.core.requirements import Requirement, load_requirements
 from postroom.errors import Conflict
 from postroom.queue.plans.model import NewPlan, NewStep
 from postroom.queue.plans.resolve import Named
@@ -40,6 +41,7 @@ class Match:
 @dataclass(kw_only=True)
 class _Content:
     is_cancelled: bool
+    requirements: tuple[Requirement, ...]
     fields: tuple[Any, ...]
     edges: set[tuple[str, str, str]] = field(default_factory=set)
 
@@ -140,13 +142,17 @@ def _find_dependents(match: Match, named: Mapping[str, Named], gone: set[str]) -
 
 async def _read_contents(store: PlanStore, ids: list[str]) -> dict[str, _Content]:
     contents: dict[str, _Content] = {}
-    for id, reason, *fields, after_id, on_failure, wait_for in await store.db.run("plans.contents", ids=ids):
-        content = contents.setdefault(id, _Content(is_cancelled=reason == "cancelled", fields=tuple(fields)))
+    for id, reason, stored, *fields, after_id, on_failure, wait_for in await store.db.run("plans.contents", ids=ids):
+        new = _Content(is_cancelled=reason == "cancelled", requirements=load_requirements(stored), fields=tuple(fields))
+        content = contents.setdefault(id, new)
         content.edges |= {(after_id, on_failure, wait_for)} if after_id else set()
     return contents
 
 
 def _first_difference(step: NewStep, content: _Content, ids: Mapping[str, str]) -> str | None:
+    known = {item for requirement in content.requirements for item in (requirement.number, requirement.text)}
+    if not known.issuperset(step.requirements):
+        return "requirements"
     queue, title, kind, payload, *rest = content.fields
     edges = {(ids.get(each, each), step.on_failure, step.wait_for) for each in step.after}
     said = (step.queue, step.title, step.kind, step.payload, step.priority or 0, step.assignee, step.subject, edges)

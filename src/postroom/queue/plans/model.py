@@ -1,18 +1,22 @@
 """Plans as clients send and read them."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, Self
 
 from pydantic import BeforeValidator, Field, model_validator
 
 from postroom.core.fields import Input, Key, Line, QueueName, Time
+from postroom.core.graph import find_reachable
 from postroom.core.plans import PlanFeedback, PlanPull, PlanStart
+from postroom.core.requirement_results import RequirementResult
+from postroom.core.requirements import MAX_REQUIREMENTS, Requirement
 from postroom.core.text import clean
 from postroom.core.work import Work
 from postroom.queue.plans.plan_file import MAX_STEPS, show_state
 from postroom.queue.plans.result import PlanResult
 from postroom.queue.todos.model import Blocked
-from postroom.queue.todos.requests import MAX_PREDECESSORS, NewTodo
+from postroom.queue.todos.requests import MAX_PREDECESSORS, NewTodo, Requirements
 
 UNFINISHED = ("waiting", "blocked", "held", "running", "failed")
 
@@ -34,6 +38,7 @@ class NewStep(NewTodo):
         tuple[Ref, ...], Field(max_length=MAX_PREDECESSORS, description="Refs of steps, or ids of existing todos.")
     ] = ()
     revises: Annotated[Ref, Field(description="A predecessor whose work it is meant to change.")] | None = None
+    requirements: Requirements = ()
 
     @model_validator(mode="before")
     @classmethod
@@ -55,16 +60,25 @@ class NewPlan(Input):
     notify: Annotated[bool, Field(description="Send the creator a message when it ends or is stuck.")] = False
     dry_run: bool = False
     task: Annotated[Task, Field(description="What the whole plan is for.")] | None = None
+    requirements: Annotated[Requirements, Field(description="Numbered from 1, before those of the steps.")] = ()
     start: Annotated[PlanStart, Field(description="Internal: set by `postroom team start`.")] | None = None
 
 
 class NewSteps(Input):
     """Steps to add to a plan in one transaction."""
 
-    steps: Annotated[list[NewStep], Field(min_length=1, max_length=MAX_STEPS, fail_fast=True)]
+    steps: Annotated[list[NewStep], Field(max_length=MAX_STEPS, fail_fast=True)]
     queue: Annotated[QueueName, Field(description="For steps that name none.")] | None = None
+    requirements: Annotated[Requirements, Field(description="To add to the plan's, before those of the steps.")] = ()
+    withdraws: Annotated[tuple[int, ...], Field(max_length=MAX_REQUIREMENTS, description="Their numbers.")] = ()
     start: Annotated[PlanStart, Field(description="Internal: set by `postroom plan revise`.")] | None = None
     feedback: Annotated[PlanFeedback, Field(description="Internal: set by `postroom plan revise`.")] | None = None
+
+    @model_validator(mode="after")
+    def _require_a_change(self) -> Self:
+        if not (self.steps or self.requirements or self.withdraws):
+            raise ValueError("give at least one step, or a change of the requirements")
+        return self
 
 
 class PlanFilter(Input):
@@ -92,6 +106,14 @@ class PlanStep:
     """The standing of each predecessor that still blocks it."""
     work: Work | None = None
     is_merged: Annotated[bool, Field(exclude=True)] = False
+
+
+def find_last_step(steps: Sequence[PlanStep]) -> PlanStep | None:
+    """Return the step that comes after all others that are not cancelled, if there is one."""
+    wanted = [step for step in steps if step.status != "cancelled"]
+    earlier = find_reachable({step.id: step.after for step in steps}, [step.id for step in wanted])
+    ends = [step for step in wanted if step.id not in earlier]
+    return ends[0] if len(ends) == 1 else None
 
 
 @dataclass(kw_only=True)
@@ -122,6 +144,8 @@ class Plan:
     """Empty in lists. Steps that retention has deleted are only in `counts`."""
     results: list[PlanResult] = field(default_factory=list)
     """One for each repository in which the steps have left commits. Empty in lists, and until the plan is done."""
+    requirements: list[RequirementResult] = field(default_factory=list)
+    """Each with its tests, as far as the steps have named them. Empty in lists."""
     directory: str | None = None
     """The checkout in which it was created, if a command or an agent program did that."""
     task: str | None = None
@@ -168,3 +192,4 @@ class StoredPlan:
     start: PlanStart | None
     pull_request: PlanPull | None
     feedback: PlanFeedback | None
+    requirements: tuple[Requirement, ...]

@@ -30,7 +30,8 @@ limit 1;
 
 -- name: contents
 -- What a step may say about each of these todos, with a row for each predecessor.
-select id, reason, queue, title, kind, payload, priority, assignee, subject, after_id, on_failure, wait_for from todos
+select id, reason, requirements, queue, title, kind, payload, priority, assignee, subject, after_id, on_failure, wait_for
+from todos
 left join dependencies on todo_id = id
 where id {in ids};
 
@@ -70,6 +71,15 @@ where id = :id and start is null;
 update plans set pull_request = :pull_request
 where id = :id;
 
+-- name: set_requirements
+update plans set requirements = :requirements
+where id = :id;
+
+-- name: shares
+select id, requirements from plan_steps
+join todos on id = todo_id
+where plan_id = :id and state <> 'done';
+
 -- name: of_teams
 -- For those of some todos that are steps of a plan with a start, that plan.
 select todo_id, plan_id from plan_steps
@@ -95,11 +105,13 @@ insert into plan_steps (plan_id, ref, digest, todo_id)
 select :id, ref, digest, todo_id from {rows: ref text, digest text, todo_id text};
 
 -- name: get
-select id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback from plans
+select id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback, requirements
+from plans
 where id = :id;
 
 -- name: list
-select id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback from plans
+select id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback, requirements
+from plans
 where id < coalesce(:cursor, 'pm')
 order by id desc
 limit :limit;

@@ -13,12 +13,14 @@ from postroom.core.db import Change, Database, Transaction
 from postroom.core.ids import new_id
 from postroom.core.inline import compute
 from postroom.core.plans import PlanPull, PlanStart
+from postroom.core.requirements import RequirementList
 from postroom.core.work import Checkout
 from postroom.errors import Forbidden, TooLarge
 from postroom.queue.plans.growth import PlanGrowth
 from postroom.queue.plans.identity import Match, identify
 from postroom.queue.plans.model import NewPlan, NewSteps, Plan, PlanFilter, PlanPage, PlanStep, StoredPlan
 from postroom.queue.plans.plan_file import MAX_STEPS
+from postroom.queue.plans.requirements import add_requirements, give_shares, list_results, save_requirements
 from postroom.queue.plans.resolve import Named, name_steps, new_todos
 from postroom.queue.plans.result import FindTip, PlanResult, Step, describe_results
 from postroom.queue.plans.store import PlanStore, dump, is_visible
@@ -61,6 +63,11 @@ class Plans:
             id = match.id
             todos = scope.limit_trust(caller, list(fresh.values()))
             drafts = [Draft(todo=todo, created_by=caller.name, repository=caller.repository) for todo in todos]
+            await tx.run("plans.lock_plan", id=id)
+            stored = await PlanStore(tx).plans("get", id=id)
+            requirements = RequirementList(stored[0].requirements if stored else (), author=caller.name)
+            add_requirements(requirements, caller, new.requirements, queues=queues)
+            give_shares(requirements, drafts)
             results = await self.todos.create_in(tx, drafts)
             await Dependencies(tx).mark([each.todo.id for each in results if not each.todo.linked])
             await tx.run(
@@ -83,6 +90,7 @@ class Plans:
             rows = [{"ref": ref, "digest": named[ref].digest, "todo_id": todo_id} for ref, todo_id in ids.items()]
             await tx.run("plans.remove_steps", id=id, refs=[*match.corrected.values(), *match.replaced])
             await tx.run("plans.add_steps", id=id, rows=rows)
+            await save_requirements(tx, caller, id, requirements.requirements)
             return id, sum(each.is_inserted for each in results)
 
         id, added = await self.todos.transaction(create, LIMIT_S)
@@ -127,6 +135,8 @@ class Plans:
             plan.feedback = stored.feedback
         members = await self.store.members(plan.id)
         plan.steps = await self.store.steps(caller, {each.todo_id: ref for ref, each in members.items()})
+        if stored.trusted or not caller.trusted_only:
+            plan.requirements = list_results(plan, stored.requirements)
         return await self._with_results(plan)
 
     async def read_results(self, id: str) -> list[PlanResult] | None:

@@ -8,6 +8,7 @@ from pydantic_core import from_json, to_json
 from postroom.core.auth.model import Caller
 from postroom.core.db import Database, Row, Transaction
 from postroom.core.plans import PlanFeedback, PlanPull, PlanStart
+from postroom.core.requirements import load_requirements
 from postroom.core.work import Work
 from postroom.errors import Conflict, NotFound
 from postroom.queue.plans.model import Plan, PlanStep, Span, StoredPlan
@@ -118,7 +119,9 @@ def dump(record: PlanStart | PlanPull | PlanFeedback | None) -> str | None:
 
 
 def _read_plan(row: Row) -> StoredPlan:
-    id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback = row
+    id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback, requirements = (
+        row
+    )
     return StoredPlan(
         id=id,
         title=title,
@@ -131,4 +134,5 @@ def _read_plan(row: Row) -> StoredPlan:
         start=PlanStart(**from_json(start)) if start else None,
         pull_request=PlanPull(**from_json(pull_request)) if pull_request else None,
         feedback=PlanFeedback(**from_json(feedback)) if feedback else None,
+        requirements=load_requirements(requirements),
     )

@@ -18,6 +18,7 @@ from postroom.queue.todos.model import OnFailure, WaitFor
 from postroom.queue.todos.requests import NewTodo
 
 STEPS = "Create a plan instead: [{ref, title, payload, assignee, after: [refs]}]. Other arguments are their defaults."
+REQUIREMENTS = "Short sentences, each to get a test. A step's `requirements` are sentences, or numbers of the plan's."
 GIVEN = {
     "queue",
     "title",
@@ -30,6 +31,7 @@ GIVEN = {
     "repository",
     "task",
     "start",
+    "requirements",
 }
 
 
@@ -47,6 +49,8 @@ async def create_for(
     after: Annotated[list[str] | None, Field(description="Ids of todos that must be done first.")] = None,
     plan: Annotated[str | None, Field(description="Add to this plan, or to this step's.")] = None,
     revises: Annotated[str | None, Field(description="The step whose work this is to change.")] = None,
+    requirements: Annotated[list[Any] | None, Field(description=REQUIREMENTS)] = None,
+    withdraws: Annotated[list[int] | None, Field(description="Numbers of the plan's requirements to drop.")] = None,
     on_failure: OnFailure = "hold",
     wait_for: Annotated[WaitFor, Field(description="Only for pull requests.")] = "merge",
     steps: Annotated[list[dict[str, Any]] | None, Field(description=STEPS)] = None,
@@ -65,18 +69,25 @@ async def create_for(
         "on_failure": on_failure,
         "wait_for": wait_for,
     }
-    if not steps:
+    changes_only_plan = plan and steps == [] and (requirements or withdraws) and not (payload or assignee)
+    if withdraws and not (plan and (steps or changes_only_plan)):
+        raise Invalid("give the plan too, and steps, which may be empty", field="withdraws")
+    if not (steps or changes_only_plan):
         if notify:
             raise Invalid("only a plan sends a message; give it steps", field="notify")
-        new = NewTodo.model_validate({**shared, "title": title, "plan": plan, "idempotency_key": idempotency_key})
+        own = {"title": title, "plan": plan, "idempotency_key": idempotency_key, "requirements": requirements or ()}
+        new = NewTodo.model_validate(shared | own)
         return answer((await scope.create(plans.todos, caller, [new]))[0], known=GIVEN)
+    steps = steps or []
     if len(steps) * len(to_json(shared)) > limits.BULK.bytes:
         raise TooLarge("the shared arguments are too large to copy into every step", field="payload")
     steps = [shared | {key: value for key, value in step.items() if value is not None} for step in steps]
     steps = [step if step["after"] else step | {"after": shared["after"]} for step in steps]
+    of_plan: dict[str, Any] = {"steps": steps, "requirements": requirements or ()}
     if plan:
-        return answer(await plans.add_steps(caller, plan, NewSteps.model_validate({"steps": steps})), known=GIVEN)
-    new_plan = NewPlan.model_validate({"title": title, "steps": steps, "key": idempotency_key, "notify": notify})
+        new_steps = NewSteps.model_validate(of_plan | {"withdraws": withdraws or []})
+        return answer(await plans.add_steps(caller, plan, new_steps), known=GIVEN)
+    new_plan = NewPlan.model_validate(of_plan | {"title": title, "key": idempotency_key, "notify": notify})
     return answer(await plans.create(caller, new_plan), known=GIVEN)
 
 

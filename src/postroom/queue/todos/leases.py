@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from functools import partial
 from typing import TypeVar
 
@@ -10,6 +10,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.db.batch import split_at_locks
 from postroom.core.ids import new_id
 from postroom.core.inline import Turns
+from postroom.core.requirement_results import RequirementResult
 from postroom.core.streams import Stream
 from postroom.core.work import Checkout, Work
 from postroom.errors import Conflict, NotFound, PostroomError
@@ -21,6 +22,7 @@ from postroom.queue.todos.dependencies import Dependencies
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.reader import Reading, TodoReader
 from postroom.queue.todos.requests import Completion, Lease, Outcome
+from postroom.queue.todos.requirements import read_claims
 from postroom.queue.todos.store import Allowed, TodoStore
 
 HeldT = TypeVar("HeldT", Lease, Outcome)
@@ -63,26 +65,36 @@ class Leases:
         _check(await self.heartbeat(caller, [lease]))
         return await self._get(caller, lease.id)
 
-    async def finish(self, caller: Caller, outcomes: Sequence[Outcome]) -> Refusals:
-        """End attempts, and answer for each one: None, or why it was refused."""
+    async def finish(
+        self, caller: Caller, outcomes: Sequence[Outcome], claims: Sequence[RequirementResult] = ()
+    ) -> Refusals:
+        """End attempts, and answer for each one: None, or why it was refused. `claims` are those of a single one."""
         if self._propose and caller.run:  # only its supervisor ends the attempt
             return [await self._propose(caller, outcome) for outcome in outcomes]
         if caller.checkout:
-            work = _describe_unchecked(caller, caller.checkout)
+            work = replace(_describe_unchecked(caller, caller.checkout), requirements=list(claims))
             outcomes = [Completion.of(outcome, work) if outcome.outcome == "done" else outcome for outcome in outcomes]
         return await self._apply(caller, outcomes, partial(self._end, caller))
 
     async def finish_one(self, caller: Caller, outcome: Outcome) -> Todo:
         """End one attempt; raise Conflict if the todo is no longer the caller's."""
-        outcome = await self._with_whole_id(caller, outcome)
-        _check(await self.finish(caller, [outcome]))
-        return await self._get(caller, outcome.id)
+        return await self._get(caller, await self._finish_single(caller, outcome))
 
     async def finish_each(self, caller: Caller, outcomes: Sequence[Outcome]) -> Stream[Todo | PostroomError]:
         """End attempts as concurrent calls of `finish_one` would, and return a stream of each todo or error."""
         answers = await asyncio.gather(*(self._finish_and_read(caller, outcome) for outcome in outcomes))
         to_read = [each.id if isinstance(each, Reading) else None for each in answers]
         return self._chunks.stream(answers, to_read, lambda chunk: self._read_all(caller, chunk))
+
+    async def _finish_single(self, caller: Caller, outcome: Outcome) -> str:
+        """End one attempt, and return the whole id of its todo."""
+        outcome = await self._with_whole_id(caller, outcome)
+        claims = []
+        if outcome.tests:
+            async with self._checking.take():
+                claims = read_claims(await self._get(caller, outcome.id), outcome.tests, agent=caller.name)
+        _check(await self.finish(caller, [outcome], claims))
+        return outcome.id
 
     async def _end(self, caller: Caller, outcomes: Sequence[Outcome], allowed: Allowed) -> set[str]:
         taken = await self._claims.end(outcomes, allowed)
@@ -98,9 +110,7 @@ class Leases:
 
     async def _finish_and_read(self, caller: Caller, outcome: Outcome) -> Todo | Reading | PostroomError:
         try:
-            outcome = await self._with_whole_id(caller, outcome)
-            _check(await self.finish(caller, [outcome]))
-            reading = await self._reader.begin_read(outcome.id)
+            reading = await self._reader.begin_read(await self._finish_single(caller, outcome))
             return choose(caller, reading.id, [reading.todo]) if reading.todo and reading.is_whole else reading
         except PostroomError as error:
             return error

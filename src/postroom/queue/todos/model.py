@@ -12,6 +12,7 @@ from pydantic_core import from_json
 from postroom.core.check_requests import KnownCheck
 from postroom.core.fields import StoredJson, Time, show_time
 from postroom.core.operations import render
+from postroom.core.requirements import Requirement, load_requirements
 from postroom.core.work import Work, command_to_approve, command_to_merge
 
 State = Literal["pending", "claimed", "done", "failed"]
@@ -158,6 +159,8 @@ class Todo:
     """The repository in which it was created, if a command or an agent program did that."""
     work: Work | None = None
     """Where the last completion has left its files, and its verdict, if a command or an agent program made it."""
+    requirements: tuple[Requirement, ...] = ()
+    """What `complete` has to name tests for. A plan's last step has those of the whole plan."""
     _: KW_ONLY
     followed_by: str | None = None
     """Not a column: the todo that waits for the end of this one. It has the news that came meanwhile."""
@@ -222,7 +225,9 @@ class Todo:
             for each in self.after
         )
         todo = replace(self, after=after) if after else self
-        return todo if todo.trusted else replace(todo, title=WITHHELD, payload=None, idempotency_key=None, work=None)
+        if todo.trusted:
+            return todo
+        return replace(todo, title=WITHHELD, payload=None, idempotency_key=None, work=None, requirements=())
 
     def offer_merge(self, repository: str | None) -> list[str]:
         """Set `merge_command` for this repository, and return its commits. None is unapproved, since checks run it."""
@@ -282,6 +287,7 @@ class Todo:
             "approved_at": None if self.approved_at is None else show_time(self.approved_at),
             "repository": self.repository,
             "work": render(self.work) if self.work else None,
+            "requirements": render(list(self.requirements)) if self.requirements else [],
             "followed_by": self.followed_by,
             "attempts": render(list(self.attempts)) if self.attempts else [],
             "rejections": render(list(self.rejections)) if self.rejections else [],
@@ -297,6 +303,10 @@ class Todo:
     def __post_init__(self) -> None:
         self.next_retry_at = self.available_at if self.state == "failed" else None
         self.trusted = bool(self.trusted)  # SQLite returns a number
+        if not self.requirements:
+            self.requirements = ()
+        elif isinstance(self.requirements, str):  # the column arrives as its JSON
+            self.requirements = load_requirements(self.requirements)
         if self.work:
             self.work = _read_work(self.work)
             if self.is_checking and self.state != "claimed":  # the next tick withdraws that check

@@ -13,7 +13,10 @@ class Proposals:
         self._db = db
 
     async def add(self, outcome: Outcome) -> bool:
-        """Store an outcome if it names the todo's current lease."""
+        """Store an outcome if it names the todo's current lease. It keeps the tests for which it names no others."""
+        _, earlier = await self.latest(outcome.id, outcome.lease_id)
+        if earlier and earlier.tests:
+            outcome = outcome.model_copy(update={"tests": earlier.tests | (outcome.tests or {})})
         stored = outcome.model_dump_json(include=set(Completion.model_fields))
         return bool(await self._db.run("proposals.add", todo_id=outcome.id, lease_id=outcome.lease_id, outcome=stored))
 

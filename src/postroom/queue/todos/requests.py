@@ -1,9 +1,10 @@
 """What clients say to the work queue. Durations are seconds."""
 
+from collections.abc import Sequence
 from dataclasses import MISSING, dataclass, field, fields
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
+from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints, ValidationInfo
 from pydantic_core import to_json
 
 from postroom.core.browser_steps import parse_visit
@@ -23,13 +24,17 @@ from postroom.core.fields import (
     Reason,
 )
 from postroom.core.ids import new_id
-from postroom.core.text import clean
+from postroom.core.redaction import redact_message
+from postroom.core.requirement_results import PREFIX
+from postroom.core.requirements import MAX_REQUIREMENTS, Requirement, RequirementList, dump_requirements
+from postroom.core.text import clean, printable
 from postroom.core.work import Work
 from postroom.queue.queues.model import MaxAttempts
 from postroom.queue.todos.model import SHOWN, OnFailure, Shown, State, Todo, WaitFor
 
 _NO_VALUES: tuple[Any, ...] = tuple(None for column in fields(Todo) if column.default is MISSING)
 MAX_PREDECESSORS = 1000
+TESTS = 'Test names by requirement number. "none: REASON" for no test, "unchanged: NAME" for behavior that has to stay.'
 Subject = Annotated[Key, Field(description="What the work is about. Todos of one subject run one at a time, in order.")]
 Text = Annotated[
     str, StringConstraints(strip_whitespace=True, min_length=1, max_length=MAX_NOTE), BeforeValidator(clean)
@@ -48,6 +53,48 @@ def _check_page(page: str) -> str:
 
 Pages = Annotated[list[Annotated[str, Field(max_length=1000), AfterValidator(_check_page)]], Field(max_length=4)]
 Screenshots = Annotated[Pages | None, Field(description="URL paths, if the task offers screenshots.")]
+
+
+def _read_requirement(item: object) -> object:
+    if type(item) is int:
+        return item
+    if not (isinstance(item, str) and item.strip()):
+        raise ValueError("a requirement is a sentence, or the number of one that its plan has")
+    return printable(" ".join(clean(item).split()))
+
+
+def _require_plan_for_numbers(items: tuple[str | int, ...], info: ValidationInfo) -> tuple[str | int, ...]:
+    if not info.data.get("plan") and any(isinstance(item, int) for item in items):
+        raise ValueError("a number stands for a requirement of a plan, so give the plan, or a sentence")
+    return items
+
+
+def _read_answer(given: object) -> object:
+    entries = [given] if isinstance(given, str) else given
+    if not isinstance(entries, list):
+        return entries
+    return [" ".join(redact_message(clean(entry)).split()) if isinstance(entry, str) else entry for entry in entries]
+
+
+def _check_entry(entry: str) -> str:
+    match = PREFIX.match(entry)
+    if not (match and match["rest"]):
+        raise ValueError('give the name of a test, "unchanged: NAME", or "none: REASON"')
+    return entry
+
+
+Requirements = Annotated[
+    tuple[Annotated[str | int, BeforeValidator(_read_requirement)], ...],
+    Field(max_length=MAX_REQUIREMENTS, description="Short sentences. In a plan, a number stands for one that it has."),
+]
+Answer = Annotated[
+    list[Annotated[str, Field(max_length=1000), AfterValidator(_check_entry)]],
+    Field(min_length=1, max_length=20),
+    BeforeValidator(_read_answer, json_schema_input_type=list[str] | str),
+]
+Tests = Annotated[
+    dict[Annotated[str, Field(max_length=8)], Answer], Field(max_length=10 * MAX_REQUIREMENTS, description=TESTS)
+]
 
 
 class Content(Input):
@@ -75,6 +122,7 @@ class NewTodo(Content):
     wait_for: Annotated[WaitFor, Field(description="Whether their pull requests must be merged too.")] = "merge"
     plan: Annotated[Id, Field(description="The plan that it joins. Its last step then waits for it.")] | None = None
     revises: Annotated[Id, Field(description="A predecessor whose work it is meant to change.")] | None = None
+    requirements: Annotated[Requirements, AfterValidator(_require_plan_for_numbers)] = ()
     subject: Subject | None = None
     trusted: Annotated[bool, Field(description="False makes runners wait for approval.")] = True
     delay_s: Delay = 0
@@ -99,14 +147,21 @@ class Draft:
     id: str = field(init=False)
     """The client's, or a new one. It makes a repeated insert idempotent."""
 
+    requirements: Sequence[Requirement] = ()
+    """A plan replaces these by the step's share of its own."""
+
     def __post_init__(self) -> None:
         self.id = self.todo.id or new_id("td")
+        if self.todo.requirements:
+            sentences = [item for item in self.todo.requirements if isinstance(item, str)]
+            self.requirements = RequirementList((), author=self.created_by).include(sentences)
 
     def row(self) -> dict[str, Any]:
         """Return the values to insert."""
         origin = {"created_by": self.created_by, "source": self.source, "event_id": self.event_id}
         row = {**vars(self.todo), "id": self.id, "repository": self.repository, **origin}
         del row["on_failure"], row["wait_for"]
+        row["requirements"] = dump_requirements(self.requirements)
         if row.pop("after"):
             row["linked"] = True
         return row
@@ -196,6 +251,7 @@ class Ending(Input):
     retry: Annotated[bool, Field(description="False for a permanent failure.")] = True
     delay_s: Annotated[Delay, Field(description="Delay before the next attempt.")] | None = None
     screenshots: Screenshots = None
+    tests: Tests | None = None
 
 
 class Outcome(Ending):

@@ -9,6 +9,7 @@ from typing import TypeVar
 from postroom.core.auth.model import Caller
 from postroom.core.db import Batch, Database, Row, Transaction, UniqueViolation
 from postroom.core.db.engine import LIMIT_S
+from postroom.core.inline import compute
 from postroom.core.streams import Stream, collect
 from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError, Unavailable
 from postroom.mail.identity.service import Agents
@@ -23,6 +24,7 @@ from postroom.queue.todos.leases import WHOLE_ID_LENGTH, Leases
 from postroom.queue.todos.model import Created, Held, Page, Todo
 from postroom.queue.todos.reader import TodoReader
 from postroom.queue.todos.requests import Changes, Claim, Draft, NewTodo, Outcome, TakenBack, TodoFilter
+from postroom.queue.todos.requirements import follow_payload
 from postroom.queue.todos.retention import Retention
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import Observer, TodoTransaction, Transition, Transitions
@@ -294,9 +296,21 @@ class Todos:
         return await self.after_change(caller, id, await self.store.change("assign", id, agent=agent), "be assigned")
 
     async def update(self, caller: Caller, id: str, changes: Changes) -> Todo:
-        """Update a pending todo."""
+        """Update a pending todo. If it has requirements, they follow the checklist in its payload."""
         id = await self.check_creator(caller, id)
-        return await self.after_change(caller, id, await self.store.update(id, changes), "be updated")
+
+        async def update(tx: Transaction) -> bool:
+            store = TodoStore(tx)
+            todos = await store.load([id]) if changes.payload is not None else []
+            if not await store.update(id, changes):
+                return False
+            for todo in todos:
+                if todo.requirements and not await tx.run("todos.is_step", id=id):  # those belong to the plan
+                    new = await compute(partial(follow_payload, todo, changes.payload, author=caller.name))
+                    await store.set_requirements(id, old=todo.requirements, new=new)
+            return True
+
+        return await self.after_change(caller, id, await self.db.transaction(update), "be updated")
 
     async def get(self, caller: Caller, id: str) -> Todo:
         """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""

@@ -11,6 +11,7 @@ from pydantic_core import from_json, to_json
 from postroom.core.db import Database, Row, Transaction, UniqueViolation
 from postroom.core.ids import new_id
 from postroom.core.inline import Turns
+from postroom.core.requirements import Requirement, dump_requirements
 from postroom.errors import Conflict, Unavailable
 from postroom.queue.todos.chunks import CHUNK_BYTES
 from postroom.queue.todos.dependencies import Dependencies
@@ -88,7 +89,7 @@ class TodoStore:
         repository = drafts[0].repository if drafts else None
         for draft in drafts:
             new = draft.todo
-            if new.idempotency_key or new.subject or new.follows or draft.repository != repository:
+            if new.idempotency_key or new.subject or new.follows or new.requirements or draft.repository != repository:
                 return []
             todo = draft.as_plain_todo()
             todos[todo.id] = todo
@@ -321,6 +322,11 @@ class TodoStore:
         """Update a pending todo."""
         values = {**vars(changes), "payload": None if changes.payload is None else _json(changes.payload)}
         return bool(await self.db.run("todos.update", id=id, **values))
+
+    async def set_requirements(self, id: str, *, old: Sequence[Requirement], new: Sequence[Requirement]) -> bool:
+        """Replace the requirements of a todo that is not done, unless somebody else just has."""
+        values = {"old": dump_requirements(old), "new": dump_requirements(new)}
+        return bool(await self.db.run("todos.set_requirements", id=id, **values))
 
     async def load(self, ids: Collection[str]) -> list[Todo]:
         """Return whole todos, oldest first."""

@@ -12,7 +12,7 @@ from postroom.core.http.short_answers import OLD_FAILURES
 from postroom.mail.identity.tools import Caller
 from postroom.queue.todos import scope
 from postroom.queue.todos.model import Claimed, State, Todo
-from postroom.queue.todos.requests import Claim, Lease, LeaseId, Outcome, Screenshots, Text, TodoFilter
+from postroom.queue.todos.requests import TESTS, Claim, Lease, LeaseId, Outcome, Screenshots, Text, TodoFilter
 from postroom.queue.todos.service import Todos
 
 STILL_CHECKING = (
@@ -24,6 +24,7 @@ KNOWN_AT_CLAIM = {"assignee", "Todo.owner", "created_at", OLD_FAILURES}
 KNOWN_FROM_CLAIM = {
     "queue", "title", "payload", "result", "note", "lease_id", "created_by", "repository", "attempts", "questions",
     "rejections", "after", "merge_command", "agent", "directory", "assignee", "owner", "created_at",
+    "requirements",
 }  # fmt: skip
 Service = Annotated[Todos, provide(Todos)]
 
@@ -93,6 +94,7 @@ async def complete(
     id: Id,
     lease_id: LeaseId,
     result: Any = None,
+    tests: Annotated[dict[str, Any] | None, Field(description=TESTS)] = None,
     title: Annotated[str, Field(description="The title of the commit or pull request.")] = "",
     commit_message: Annotated[str, Field(description="The whole message; by default the title.")] = "",
     screenshots: Screenshots = None,
@@ -106,7 +108,7 @@ async def complete(
     )
     if texts:
         result = (result if isinstance(result, dict) else {"summary": result}) | texts
-    outcome = Outcome(id=id, lease_id=lease_id, outcome="done", result=result, screenshots=screenshots)
+    outcome = Outcome(id=id, lease_id=lease_id, outcome="done", result=result, screenshots=screenshots, tests=tests)
     return await _finish(todos, caller, outcome, verdicts)
 
 

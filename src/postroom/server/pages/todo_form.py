@@ -7,10 +7,11 @@ from typing import Any
 from fastapi.responses import RedirectResponse, Response
 from pydantic import TypeAdapter, ValidationError
 
+from postroom.core.checklist import read_requirements
 from postroom.core.fields import Id
 from postroom.core.ids import new_id
 from postroom.core.text import printable, read_json
-from postroom.errors import Conflict, Invalid, NotFound
+from postroom.errors import Conflict, Invalid, NotFound, TooLarge
 from postroom.queue.todos.requests import MAX_PREDECESSORS, Changes, NewTodo
 from postroom.server.pages.view import HEADERS, Form, View, Visit, explain_refusal, router
 
@@ -34,10 +35,10 @@ async def create(view: Visit, form: Form) -> Response:
         after = [(await view.services.todos.get(view.caller, ID.validate_python(id))).id for id in ids]
         waiting = {"after": after, "on_failure": form.get("on_failure", "hold")}
         place = {"id": form["id"], "queue": form["queue"].strip(), "assignee": form["assignee"] or None}
-        [created] = await view.services.todos.create(
-            view.caller, [NewTodo.model_validate((await asyncio.to_thread(_read, form)) | place | waiting)]
-        )
-    except (ValidationError, Invalid, Conflict, NotFound) as error:
+        content = await asyncio.to_thread(_read, form)
+        content["requirements"] = await asyncio.to_thread(read_requirements, content["payload"])
+        [created] = await view.services.todos.create(view.caller, [NewTodo.model_validate(content | place | waiting)])
+    except (ValidationError, Invalid, Conflict, NotFound, TooLarge) as error:
         return await _show(view, "New todo", form | {"id": new_id("td")}, error)
     return RedirectResponse(f"/todos/{created.todo.id}", 303, HEADERS)
 
@@ -65,7 +66,7 @@ async def update(view: Visit, id: Id, form: Form) -> Response:
         if changes.payload is None and todo.payload not in (None, "null"):
             changes.payload = ""  # None would keep the old payload
         await view.services.todos.update(view.caller, todo.id, changes)
-    except (ValidationError, Invalid, Conflict) as error:
+    except (ValidationError, Invalid, Conflict, TooLarge) as error:
         return await _show(view, "Edit todo", form, error)
     return RedirectResponse(f"/todos/{todo.id}", 303, HEADERS)
 

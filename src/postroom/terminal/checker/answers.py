@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from postroom.checking.local_copy.settings import read_secret_files
+from postroom.checking.steps.requirements import list_claims
 from postroom.checking.steps.verdict import Completion, Judgement, judge_step
 from postroom.checking.verify.environment.installed import list_ignored
 from postroom.checking.verify.evidence.model import Finding
@@ -30,7 +31,7 @@ from postroom.terminal.checker.membership import Membership
 from postroom.terminal.checker.neighbours import warn_of_neighbours
 from postroom.terminal.checker.outdated import add_what_is_missing
 from postroom.terminal.checker.replies import add_reply, send_back_for_merge
-from postroom.terminal.checker.reuse import find_earlier_pass
+from postroom.terminal.checker.reuse import find_earlier_pass, keep_catalog
 from postroom.terminal.checker.submission import Submission
 
 _EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
@@ -149,7 +150,8 @@ class Answers:
             is_whole_plan=submission.is_whole_plan,
         )
         name = request.name or str(request.todo_id)
-        completion = Completion(work=work, name=name, result=request.result, told=request.told)
+        claims = list_claims(request.requirements, request.tests, agent=request.agent, lineage=request)
+        completion = Completion(work=work, name=name, result=request.result, told=request.told, claims=claims)
         if refusal := send_back_for_merge(submission, completion):
             return _as_json(refusal)
         is_new = request.id not in self._shown
@@ -181,6 +183,7 @@ class Answers:
         git = Repository(submission.root)
         findings = [asdict(finding) for finding in judgement.findings]
         report: dict[str, Any] = {"findings": findings, "base": submission.reported_base.commit}
+        report["catalog"] = keep_catalog(request, submission, result)
         redactor = Redactor(launch.secrets | read_secret_files(git))
         with warn_on_error(__name__, "the report has no diff"):  # a huge one may take too long
             diff = compare(git, submission.reported_base.commit, submission.commit, MAX_SHOWN_BYTES)

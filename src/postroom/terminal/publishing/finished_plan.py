@@ -3,7 +3,7 @@
 import os
 import shlex
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from graphlib import TopologicalSorter
 from typing import Any, NamedTuple
 
@@ -45,6 +45,7 @@ class FinishedPlan:
     work: Work
     """That of the step whose check is the plan's report. Its commit has the same files as `commit`."""
     findings: list[dict[str, Any]]
+    requirements: list[dict[str, Any]] = field(default_factory=list)
     warnings: list[str]
     obstacle: str
     """Why the commit does not count as tested. Empty if it does."""
@@ -91,6 +92,7 @@ def read_plan(git: Repository, plan: dict[str, Any]) -> FinishedPlan:
         commit=result["commit"],
         work=work,
         findings=findings,
+        requirements=plan["requirements"],
         warnings=result["warnings"],
         obstacle="" if result["is_commit_tested"] else result["text"],
     )

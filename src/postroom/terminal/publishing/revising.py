@@ -3,6 +3,7 @@
 from dataclasses import asdict, replace
 from typing import Any
 
+from postroom.core.checklist import read_requirements
 from postroom.core.listing import some_of
 from postroom.core.plans import REVISION, PlanFeedback, PlanPull, PlanStart
 from postroom.core.request import call
@@ -85,6 +86,7 @@ def add_revision(plan: Plan, feedback: Feedback, *, text: str = "", is_asked: bo
         "queue": last["queue"],
         "assignee": last["assignee"] or last["owner"],
         "payload": join_parts([*parts, *feedback.parts]),
+        "requirements": read_requirements(text),
     }
     new = {"steps": [step], "start": start, "feedback": asdict(history)}
     return dict(call("POST", f"/v1/plans/{plan['id']}/steps", new))

@@ -11,6 +11,7 @@ from postroom.checking.verify.reporting.summary import MARKS, list_lines
 from postroom.core.listing import some_of
 from postroom.core.markup import clip, code_span, inert, inert_line, prose, quote
 from postroom.core.redaction import Redactor
+from postroom.core.requirement_results import RequirementResult
 from postroom.core.work import select_fields
 from postroom.forges.description import sign_evidence
 from postroom.terminal.checker.secrecy import redact_fields
@@ -20,6 +21,8 @@ MAX_TASK = 8000
 MAX_STEPS = 40
 MAX_WARNINGS = 15
 MAX_WARNING_LENGTH = 600
+_OUTDATED = ("uncommitted_work", "requirement")
+"""What was uncommitted is part of the commit now, and the plan has the whole list of requirements."""
 _IN_TERMINAL = "The tests ran in the user's environment, with the packages installed there, and not in CI."
 _IN_RUN = "The tests ran in the user's environment, in the workspace of a runner, and not in CI."
 
@@ -78,8 +81,7 @@ def _list_steps(plan: FinishedPlan, scrubber: Scrubber) -> str:
 
 def _write_report(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, warnings: Sequence[str]) -> str:
     work = plan.work
-    # What was uncommitted in the agent's folder is part of the commit now.
-    stored = [select_fields(Finding, values) for values in plan.findings if values["kind"] != "uncommitted_work"]
+    stored = [select_fields(Finding, values) for values in plan.findings if values["kind"] not in _OUTDATED]
     reported = tuple(list_lines([Finding(**values) for values in stored], "warning"))
     lines = [plan.obstacle, *warnings, *(warning for warning in plan.warnings if not warning.endswith(reported))]
     if stored and len(plan.works) > 1 and not work.is_whole_plan:
@@ -93,6 +95,8 @@ def _write_report(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, warnin
     if stored:
         more_lines.append(_IN_RUN if work.run_id else _IN_TERMINAL)
     findings = [Finding(**redact_fields(values, scrubber)) for values in stored]
+    for values in plan.requirements:
+        findings.append(Finding.of_requirement(RequirementResult.from_json(redact_fields(values, scrubber))))
     return render(findings, commit=commit, more_lines=more_lines)
 
 

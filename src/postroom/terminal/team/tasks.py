@@ -4,6 +4,7 @@ import textwrap
 from dataclasses import asdict, replace
 from typing import Any, NamedTuple
 
+from postroom.core.checklist import read_requirements
 from postroom.core.plans import TASK, PlanStart
 from postroom.errors import Conflict
 from postroom.git.repository import Repository
@@ -28,6 +29,7 @@ def give_task(team: Team, text: str, start: PlanStart) -> GivenTask:
     title = _choose_title(text)
     step = {"ref": TASK, "title": title, "assignee": team.lead.name, "payload": briefing.write_task(team, text)}
     new = {"title": title, "queue": team.queue, "steps": [step], "task": text, "start": asdict(start), "notify": True}
+    new["requirements"] = read_requirements(text)
     return GivenTask(ask_daemon("POST", "/v1/plans", new)["id"], is_new=True)
 
 
@@ -59,6 +61,6 @@ def choose_start_on(clone: Repository, plan_id: str) -> ChosenStart:
 
 def _choose_title(text: str) -> str:
     line = next(line for line in text.splitlines() if line.strip())
-    words = line.strip().lstrip("-*# ") or line
+    words = line.strip().lstrip("-*# ").removeprefix("[ ] ") or line
     sentence = words.partition(". ")[0] if len(words) > MAX_TITLE else words
     return textwrap.wrap(sentence.strip() or words, MAX_TITLE, max_lines=1, placeholder="…")[0]

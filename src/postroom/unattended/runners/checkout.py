@@ -5,10 +5,12 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 
+from postroom.core.checklist import Checklist, read_checklist
 from postroom.core.files import decode, normalize_newlines
 from postroom.git import remotes
 from postroom.git.diff_lines import OldPosition, shown_lines
 from postroom.git.heads import Heads
+from postroom.git.issue_templates import list_template_items
 from postroom.git.remotes import Remote
 from postroom.git.repository import GitError, Repository
 from postroom.unattended.runners.model import Run
@@ -65,6 +67,12 @@ class Checkout:
             templates = [*filter(_TEMPLATE.fullmatch, paths)][:1] or [*filter(_CHOICE.fullmatch, paths)]
             return {path: self._read_text(f"{base}:{path}") for path in templates}
         return {}
+
+    def read_checklist(self, body: str, base: str) -> Checklist:
+        """Return the checklist of an issue, without the items of the issue templates on a revision."""
+        checklist = read_checklist(body)
+        of_templates = list_template_items(self._git, base) if checklist.unticked else set()
+        return checklist._replace(unticked=[text for text in checklist.unticked if text not in of_templates])
 
     def recent_subjects(self, base: str) -> list[str]:
         """Return the first lines of the latest commit messages, which show the repository's convention."""

@@ -108,6 +108,10 @@ class Start:
     """The commit that earlier todos of the subject have left."""
     reasons: dict[str, str] = field(default_factory=dict)
     """What the subject's last done run has said about lost tests and lost work, by topic."""
+    requirements: list[dict[str, Any]] = field(default_factory=list)
+    """The fields of each `Requirement` of the todo."""
+    earlier_results: list[dict[str, Any]] = field(default_factory=list)
+    """Those of each `RequirementResult` that the subject's earlier work has left for them."""
     published: list[str] = field(default_factory=list)
     is_merged: bool = False
     may_decline: bool = False
@@ -325,6 +329,7 @@ class Directive:
     note: str = ""
     retry: bool = True
     screenshots: list[str] | None = None
+    tests: dict[str, list[str]] | None = None
     remarks: list[dict[str, Any]] | None = None
     """The fields of those remarks of a review that have a test."""
 

@@ -10,6 +10,7 @@ from typing import Annotated, Literal, NamedTuple
 from pydantic import ConfigDict, Field
 
 from postroom.checking.verify.evidence.model import Finding, fails_check, lacks_verdict
+from postroom.core.checklist import Checklist
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.core.work import Work
 from postroom.forges.model import Attachment
@@ -302,6 +303,8 @@ class StartDecision:
     """The todo's request, as Markdown."""
     context: Sequence[Section] = ()
     """What follows it, such as the issue and its comments."""
+    checklist: Checklist | None = None
+    """That of its issue, as it is now."""
     guidance: str = ""
     """Postroom's own words about this todo, such as what the result will be used for."""
     images: Sequence[Attachment] = field(default=(), repr=False)

@@ -20,6 +20,7 @@ from postroom.checking.verify.evidence.wording import Kind as Kind
 from postroom.checking.verify.evidence.wording import Level as Level
 from postroom.checking.verify.evidence.wording import Omission as Omission
 from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
+from postroom.core.requirement_results import RequirementResult
 
 VERDICTS = ("check_passes", "check_fails", "check_excused")
 """Each check has one finding of these kinds."""
@@ -92,6 +93,16 @@ class Finding:
     """The file in whose place the reviewer's test runs, if the check does not collect `test_file`."""
     closed_registries: list[str] = field(default_factory=list)
     """For `check_fails` on a fork's code: the private registries without which the check could not run."""
+    requirement: RequirementResult | None = None
+    """A run keeps each requirement of its todo among its findings."""
+
+    def __post_init__(self) -> None:
+        if isinstance(self.requirement, dict):  # as in `Finding(**json)`
+            object.__setattr__(self, "requirement", RequirementResult.from_json(self.requirement))
+
+    @classmethod
+    def of_requirement(cls, result: RequirementResult) -> "Finding":
+        return cls("requirement", reason=f"Requirement {result.number}: {result.text}", requirement=result)
 
     @classmethod
     def about(
@@ -114,6 +125,8 @@ class Finding:
 
     @property
     def level(self) -> Level:
+        if self.requirement:
+            return self.requirement.level
         return "note" if self.is_minor else self._words[0]
 
     @property
@@ -252,6 +265,10 @@ def with_review(report: Sequence[Finding], review: Sequence[Finding]) -> list[Fi
             count = finding.count - len(finding.tests or finding.paths) + len(tests or paths)
             findings.append(replace(finding, paths=paths, tests=tests, count=count))
     return [*findings, *review]
+
+
+def list_requirements(findings: Sequence[Finding]) -> list[RequirementResult]:
+    return [finding.requirement for finding in findings if finding.requirement]
 
 
 def title_of(test: str) -> str:

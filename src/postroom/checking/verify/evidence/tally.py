@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from postroom.checking.verify.evidence import failures
-from postroom.checking.verify.testing.model import SuiteReport
+from postroom.checking.verify.testing.model import CaseOutcome, SuiteReport
 from postroom.checking.verify.testing.signatures import signature
 
 MAX_MESSAGES = 6000
@@ -30,6 +30,8 @@ class Counts:
     skipped: int = 0
     failing: set[str] = field(default_factory=set)
     """The parameters with which it does not pass."""
+    outcomes: dict[str, CaseOutcome] = field(default_factory=dict)
+    """Those of the cases that have parameters."""
     positions: set[int] = field(default_factory=set)
     """Where those cases stand among all of its cases."""
     first: str = ""
@@ -75,6 +77,8 @@ class Tally:
             setattr(counts, case.outcome, getattr(counts, case.outcome) + 1)
             counts.is_ambiguous |= (test, case.parameters) in seen
             seen.add((test, case.parameters))
+            if case.parameters:
+                counts.outcomes[case.parameters] = case.outcome
             if case.outcome in ("failed", "error"):
                 if not counts.failing:
                     counts.first = case.parameters
@@ -115,14 +119,14 @@ class Tally:
     def names(self, tests: Collection[Test]) -> list[str]:
         """Name the file only where the function's name is not enough."""
         uses = Counter(test.function for test in {*self.tests, *tests})
-        return [_full_name(test) if uses[test.function] > 1 else test.function for test in tests]
+        return [full_name(test) if uses[test.function] > 1 else test.function for test in tests]
 
     def messages(self, tests: Collection[Test], *, with_unloaded: bool = False) -> str:
         """Return why tests fail, as text for an agent or a reviewer."""
         parts = []
         if with_unloaded:
             parts += [f"{case.file or case.function} cannot be loaded\n{case.message}" for case in self.unloaded]
-        parts += [f"{_full_name(test)}{self[test].cases}\n{self[test].message}" for test in sorted(tests)]
+        parts += [f"{full_name(test)}{self[test].cases}\n{self[test].message}" for test in sorted(tests)]
         shown: list[str] = []
         room = MAX_MESSAGES
         for part in parts:
@@ -134,7 +138,7 @@ class Tally:
         return "\n\n".join(shown)
 
 
-def _full_name(test: Test) -> str:
+def full_name(test: Test) -> str:
     """Return a test's name with its file, in the form by which its runner selects it."""
     return ("::" if test.file.endswith(".py") else " > ").join(filter(None, test))
 

@@ -24,7 +24,7 @@ Kind = Literal[
     "recipe_unproved", "recipe_outdated", "check_killed", "ci_checks_not_run",
     "no_test_seen", "rest_unobserved", "later_linters_unobserved", "linter_unclear", "linter_cut",
     "old_tests_not_compared", "installed_environment", "installed_may_be_old", "build_may_be_old", "uncommitted_work",
-    "no_verdict", "still_skipped", "lost_work", "unplanned_changes",
+    "no_verdict", "still_skipped", "lost_work", "unplanned_changes", "requirement",
     "other_server", "migration_not_run", "migration_unobserved", "unstable_failures",
 ]  # fmt: skip
 Level = Literal["good", "failure", "warning", "note"]
@@ -145,6 +145,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "base_unobserved": ("note", "{check} has no result on {base}: {reason}"),
     "new_tests_unobserved": ("note", "It is not known whether the new tests fail without the fix: {reason}"),
     "old_tests_unobserved": ("warning", "It is not known whether the previous version of {paths} passes: {reason}"),
+    "requirement": ("note", "{why}"),
     "lost_work": ("warning", "{why}"),
     "unplanned_changes": ("warning", "No step of the plan has made some changes since {base}: {paths}"),
     "deleted_tests": ("warning", "Deletes {paths}"),

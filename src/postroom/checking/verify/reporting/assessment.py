@@ -8,6 +8,7 @@ from postroom.checking.verify.coverage.model import FileLines
 from postroom.checking.verify.environment.setups import is_manifest
 from postroom.checking.verify.evidence import blindness
 from postroom.checking.verify.evidence.accounts import account_new_tests, account_old_tests
+from postroom.checking.verify.evidence.catalog import Catalog, list_entries
 from postroom.checking.verify.evidence.check_findings import CheckFindings
 from postroom.checking.verify.evidence.comparison import Comparison
 from postroom.checking.verify.evidence.diff_findings import about_diff
@@ -185,6 +186,11 @@ class Assessment:
             has_old_failures=self.outcome is Outcome.OLD_FAILURES,
             sanitize=self._sanitize_text,
         )
+
+    def catalog(self) -> Catalog:
+        """Return each test that has run on the change."""
+        is_complete = bool(self._facts.tallies) and not self._unseen
+        return Catalog(entries=list_entries(self._comparisons, self._sanitize_text), is_complete=is_complete)
 
     def explain_failures(self) -> str:
         """Tell the author of the change why its checks fail, or give no verdict."""

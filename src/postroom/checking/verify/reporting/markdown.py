@@ -4,7 +4,8 @@ from collections.abc import Sequence
 
 from postroom.checking.verify.evidence.model import VERDICTS, Finding
 from postroom.checking.verify.reporting.summary import MARKS, Detail, Line, Summary, fold_notes
-from postroom.core.markup import code_block, code_span, inert, quote
+from postroom.core.markup import code_block, code_span, escape_line, inert, quote
+from postroom.core.requirement_results import RequirementResult
 
 MAX_DETAILS = 30_000
 
@@ -27,7 +28,8 @@ def render(
         lines += [line for line in summary.lines if line.level == level]
     links = [line for line in more_lines if not line.startswith(tuple(MARKS.values()))]
     shown, hidden = fold_notes(lines, "under Details")
-    parts = [f"### {summary.heading(commit)}", _as_list(shown), *links, section]
+    requirements = _list_requirements(summary.requirements)
+    parts = [f"### {summary.heading(commit)}", _as_list(shown), *links, requirements, section]
     details = [_as_list(hidden), *_details(summary.details), *more_details]
     if any(details):
         parts.append(fold("Details", *filter(None, details)))
@@ -36,6 +38,16 @@ def render(
 
 def _as_list(lines: Sequence[Line]) -> str:
     return "\n".join(f"- {MARKS[line.level]} {line.text}" for line in lines)
+
+
+def _list_requirements(results: Sequence[RequirementResult]) -> str:
+    if not results:
+        return ""
+    lines = []
+    for result in results:
+        lines.append(f"- {MARKS[result.level]} {result.number}. {escape_line(result.text)}")
+        lines += [f"  - {detail}" for detail in result.list_details(code_span, escape_line)]
+    return f"#### Requirements, from {escape_line(results[0].author)}\n\n" + "\n".join(lines)
 
 
 def fold(summary: str, *parts: str) -> str:

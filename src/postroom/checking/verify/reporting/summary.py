@@ -3,8 +3,9 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from postroom.checking.verify.evidence.model import VERDICTS, Finding, Level, is_unchecked
+from postroom.checking.verify.evidence.model import VERDICTS, Finding, Level, is_unchecked, list_requirements
 from postroom.checking.verify.evidence.wording import SHOWN_REMARK
+from postroom.core.requirement_results import RequirementResult
 
 Quote = Callable[[str], str]
 """Sets untrusted text apart."""
@@ -14,7 +15,7 @@ MARKS: dict[Level, str] = {"failure": "❌", "warning": "⚠️", "good": "✅",
 MAX_NOTE_LINES = 2
 MAX_NOTE_LENGTH = 140
 _IN_HEADING = ("merged", "clean_checkout", "installed_environment", "uncommitted_work")
-_IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails")
+_IN_OTHER_LINES = (*_IN_HEADING, "base_passes", "base_fails", "requirement")
 _FOLDED = ("page_cut", "new_files", "old_tests_pass", "setup_reused", "other_files_not_run", "old_tests_not_compared")
 _BY_TEST = ("new_failures", "different_failures", "old_failures", "mended_tests")
 _ESSENTIAL = (*VERDICTS, "installed_may_be_old", "single_lines_not_run", "lines_partly_measured", "review_outdated")
@@ -78,6 +79,11 @@ class Summary:
             lines.append(Line(finding.level, text, finding.kind in _ESSENTIAL, _gist_of(finding)))
             follows_pass = is_plain_pass
         return lines
+
+    @property
+    def requirements(self) -> list[RequirementResult]:
+        """These are a list of their own, in the order of their numbers."""
+        return list_requirements(self._findings)
 
     @property
     def folded(self) -> list[Line]:

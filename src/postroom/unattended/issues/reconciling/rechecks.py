@@ -6,9 +6,9 @@ Evidence stays due until its result is stored, so a crash only repeats the work.
 
 import asyncio
 import logging
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 
-from postroom.checking.verify.evidence.model import ABOUT_PLAN, PAGES, REVIEWS, Finding, with_review
+from postroom.checking.verify.evidence.model import ABOUT_PLAN, PAGES, REVIEWS, Finding, list_requirements, with_review
 from postroom.core.db import Database
 from postroom.core.db.tasks import logging_errors
 from postroom.core.settings import Runner
@@ -113,6 +113,7 @@ class Rechecks:
             pages=pending.paths if pending else [],
             urls={tip: forge.git_url, commit: (forge.fork or forge).git_url},
             has_foreign_code=stored.has_foreign_code,
+            requirements=[asdict(result) for result in list_requirements(stored.block.findings)],
         )
         credentials = await fetching.variables(self.sources, runner, origin) or forge.git_environment()
         return await self.runners.rechecker.perform(runner, request, credentials)

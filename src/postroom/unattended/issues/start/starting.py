@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from postroom.core.markdown import quoted
 from postroom.core.settings import Runner
+from postroom.errors import TooLarge
 from postroom.forges import description
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.model import PullRequest
@@ -75,6 +76,8 @@ class Starter:
             except ForgeError as error:
                 wait_s = max(RETRY_START_S, error.retry_after_s if isinstance(error, Temporary) else 0)
                 return StartDecision(veto=f"cannot confirm the work: {describe(error)}", retry_in_s=wait_s)
+            except TooLarge as error:
+                return StartDecision(veto=f"{error}; {error.hint}")
             if decision.veto is not None:
                 return decision
         credentials = await fetching.variables(self.sources, runner, origin) if runner.fetch else {}
@@ -118,7 +121,7 @@ class Starter:
         subjects = await asyncio.to_thread(checkout.recent_subjects, runner.base) if source.publish else []
         branch = await self.admission.choose_branch(forge, record, work)
         decision = replace(
-            await self.task_writer.write(sides, record, work, templates=templates, subjects=subjects),
+            await self.task_writer.write(runner, sides, record, work, templates=templates, subjects=subjects),
             merge=await asyncio.to_thread(base_to_merge, runner, record, work),
             published=await state.published_commits(db, source.name, origin.subject),
             is_merged=view.pull_state == "merged",
@@ -148,7 +151,7 @@ class Starter:
         if not commit:
             return StartDecision(veto="its todo does not say which commit of the fork to review")
         decision = replace(
-            await self.task_writer.write(sides, record, work, templates={}, subjects=[]),
+            await self.task_writer.write(runner, sides, record, work, templates={}, subjects=[]),
             task=f"Review {pull.url} at {commit}, which is to be merged into `{pull.base}`.",
             guidance=guidance.FOR_REVIEW,
             is_review=True,
@@ -176,7 +179,7 @@ class Starter:
         sides = await self._sides(record, tracker)
         if veto := await self.vetoes.find(runner, sides, work):
             return veto
-        decision = await self.task_writer.write(sides, record, work, templates={}, subjects=[])
+        decision = await self.task_writer.write(runner, sides, record, work, templates={}, subjects=[])
         return replace(decision, guidance=guidance.for_local_work(reason, record))
 
     async def _sides(self, record: Record, tracker: Tracker) -> list[Side]:

@@ -83,6 +83,7 @@ class Reports:
             note=_note_of(proposal),
             retry=proposal.retry,
             screenshots=proposal.screenshots,
+            tests=proposal.tests,
             remarks=[asdict(remark) for remark in remarks] or None,
         )
 

@@ -1,6 +1,7 @@
 """What the daemon and the process of a recheck tell each other."""
 
 from dataclasses import dataclass, field
+from typing import Any
 
 from postroom.checking.verify.evidence.model import Base, Finding
 from postroom.sandbox.config import Environment
@@ -20,6 +21,8 @@ class RecheckRequest:
     urls: dict[str, str]
     """Where each of the two commits can be fetched."""
     has_foreign_code: bool
+    requirements: list[dict[str, Any]] = field(default_factory=list)
+    """The fields of each `RequirementResult` whose tests are to be confirmed again."""
     is_for_base: bool = False
     """Whether only `tip` is checked. If it is broken, that is the result's `problem`."""
 

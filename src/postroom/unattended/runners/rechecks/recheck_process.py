@@ -10,6 +10,7 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 from postroom.checking.detect.omissions import with_omissions
+from postroom.checking.steps.requirements import confirm
 from postroom.checking.verify.api import build_verifier, require_isolation
 from postroom.checking.verify.base_health import check_base, find_breakage
 from postroom.checking.verify.change_check import check_change, try_merge
@@ -21,6 +22,7 @@ from postroom.checking.verify.recipes.project import BrokenProject
 from postroom.checking.verify.recipes.recipe_sources import read_recipe
 from postroom.checking.verify.results import Results, digest
 from postroom.core.redaction import Redactor
+from postroom.core.requirement_results import RequirementResult
 from postroom.git import remotes
 from postroom.git.files import delete
 from postroom.git.repository import GitError, Repository
@@ -123,7 +125,9 @@ class Recheck(RecheckJob):
         if checked.verification.failures:
             _require_working_machine(verifier, checked.verification, tip)
         assessment = checked.examine()
-        return RecheckResult(findings=assessment.evidence(), exit_code=assessment.verification.exit_code)
+        claims = [RequirementResult.from_json(values) for values in request.requirements]
+        findings = [*assessment.evidence(), *map(Finding.of_requirement, confirm(claims, assessment.catalog()))]
+        return RecheckResult(findings=findings, exit_code=assessment.verification.exit_code)
 
     def _photograph(self, verifier: Verifier) -> RecheckResult:
         request = self.request

@@ -11,6 +11,7 @@ from postroom.checking.steps.lost_tests import list_reasons
 from postroom.checking.verify.evidence.model import PAGES, Finding
 from postroom.core.auth.service import new_token
 from postroom.core.ids import new_id
+from postroom.core.requirement_results import RequirementResult
 from postroom.core.settings import Runner
 from postroom.git import places
 from postroom.programs import Usage
@@ -34,6 +35,7 @@ def build_job(
     start: StartDecision,
     inherited: Sequence[Inherited] = (),
     step: PlanStep | None = None,
+    earlier_results: Sequence[RequirementResult] = (),
     lost_mail: str = "",
     private: Collection[str] = (),
     take: Take | None = None,
@@ -97,7 +99,7 @@ def build_job(
         branch=branch,
         config=config,
         policy=Policy(**{field.name: getattr(runner, field.name) for field in fields(Policy)}),
-        start=_as_step(_build_start(todo, start, earlier, inherited), step, earlier),
+        start=_as_step(_build_start(todo, start, earlier, inherited, earlier_results), step, earlier),
         task=task,
         take=take,
         slot=Slot(
@@ -119,11 +121,19 @@ def without_postponements(todo: Todo, runner: Runner, runs: Sequence[Run]) -> To
     return replace(todo, attempts=tuple(attempts))
 
 
-def _build_start(todo: Todo, decision: StartDecision, earlier: Sequence[Run], inherited: Sequence[Inherited]) -> Start:
+def _build_start(
+    todo: Todo,
+    decision: StartDecision,
+    earlier: Sequence[Run],
+    inherited: Sequence[Inherited],
+    earlier_results: Sequence[RequirementResult],
+) -> Start:
     decided = {field.name: getattr(decision, field.name) for field in fields(Start) if hasattr(decision, field.name)}
     own_runs = [run for run in earlier if run.todo_id == todo.id]
     return Start(
         inherited=list(inherited),
+        requirements=[asdict(requirement) for requirement in todo.requirements],
+        earlier_results=[asdict(result) for result in earlier_results],
         has_unpublished_work=bool(inherited) or _has_unpublished_work(earlier, decision.published),
         has_earlier_changes=any(run.changed and run.work_state != "abandoned" for run in own_runs),
         superseded_runs=_find_superseded(earlier),

@@ -4,7 +4,7 @@ import json
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
-from postroom.core.markdown import describe_payload, to_json
+from postroom.core.markdown import describe_payload, quoted, to_json
 from postroom.core.settings import Runner
 from postroom.forges.model import Attachment
 from postroom.programs.variants import program_of
@@ -39,6 +39,7 @@ _MISSING_WORK = (
 _AFTER_APPROVAL = """\
 Your plan is approved, so you may now change files. Carry it out, and remove any earlier work on the branch that \
 contradicts it. If you have to depart from it, say so in your result."""
+_REQUIREMENTS = "## Requirements\n\nGive `complete` the `tests` for each, by its number. Earlier answers are kept."
 _ASKED = {"question": "You asked", "plan": "You proposed this plan", "budget": "Postroom asked"}
 RECENT = 5
 """How many earlier attempts or runs a prompt quotes."""
@@ -52,7 +53,8 @@ def list_sections(todo: Todo, start: StartDecision, *, images: Path) -> tuple[li
     if not (request or start.context):
         request = describe_payload(json.loads(todo.payload or "null"))
     task = [Section(request, f"{todo.id} {request}"), *start.context, Section(_describe_images(start.images, images))]
-    earlier = [*_list_attempts_and_answers(todo), Section(_describe_predecessors(todo))]
+    earlier = [Section(_describe_requirements(todo)), *_list_attempts_and_answers(todo)]
+    earlier.append(Section(_describe_predecessors(todo)))
     if start.approved_plan:
         earlier.append(start.approved_plan)
     return task, earlier
@@ -134,6 +136,12 @@ def list_answers(questions: Sequence[Question]) -> list[Section]:
             identity = f"{question.asked_at} {asked}\n{question.answered_by} answered: {question.answer}"
             sections[text] = Section(text, identity)
     return list(sections.values())
+
+
+def _describe_requirements(todo: Todo) -> str:
+    current = [requirement for requirement in todo.requirements if not requirement.withdrawn_by]
+    lines = [f"{requirement.number}. {requirement.text}" for requirement in current]
+    return f"{_REQUIREMENTS}\n\n" + quoted("\n".join(lines)) if lines else ""
 
 
 def _describe_images(images: Sequence[Attachment], folder: Path) -> str:

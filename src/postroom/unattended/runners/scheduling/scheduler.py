@@ -14,6 +14,7 @@ from postroom.core.auth.model import Caller
 from postroom.core.auth.service import digest_of
 from postroom.core.db import Change
 from postroom.core.db.tasks import logging_errors, wait_until_set
+from postroom.core.requirement_results import RequirementResult
 from postroom.core.settings import Runner
 from postroom.errors import Conflict, NotFound
 from postroom.mail.identity.model import local_reach
@@ -37,6 +38,7 @@ from postroom.unattended.runners.scheduling.backlog import Backlog, Candidate
 from postroom.unattended.runners.scheduling.lost_mail import LostMail
 from postroom.unattended.runners.scheduling.planning import build_job, without_postponements
 from postroom.unattended.runners.scheduling.prompt import save_images
+from postroom.unattended.runners.scheduling.requirements import settle_requirements
 from postroom.unattended.runners.scheduling.slots import Slots
 from postroom.unattended.runners.store import RunStore
 
@@ -263,6 +265,9 @@ class Scheduler:
         handovers = step.lineage.predecessors if step else []
         inherited = await self.store.inherited(todo, str(runner.repository.resolve()), handovers)
         lost_mail = "" if decision.is_review else await self._lost_mail.quote(earlier)
+        earlier_results: list[RequirementResult] = []
+        if not decision.is_review:
+            todo, earlier_results = await settle_requirements(self.todos.store, todo, earlier, decision.checklist)
         job = build_job(
             todo=without_postponements(todo, runner, earlier),
             program=program,
@@ -273,6 +278,7 @@ class Scheduler:
             start=decision,
             inherited=inherited,
             step=step,
+            earlier_results=earlier_results,
             lost_mail=lost_mail,
             private=self.secrets.files,
             take=take,

@@ -6,13 +6,16 @@ from typing import Any
 
 from postroom.checking.steps.check import StepResult, check_step, find_failure
 from postroom.checking.steps.lost_tests import list_reasons
+from postroom.checking.steps.requirements import list_claims
 from postroom.checking.steps.step import Step, find_plan_base, read_step
 from postroom.checking.steps.verdict import Completion, Judgement, judge_step
 from postroom.checking.verify.earlier.steps import find_contained, find_present
-from postroom.checking.verify.evidence.model import Base
+from postroom.checking.verify.evidence.model import Base, Finding
 from postroom.checking.verify.outcome import Outcome
 from postroom.core.check_requests import Handover, Lineage
 from postroom.core.repository import repository_name
+from postroom.core.requirement_results import Answers, RequirementResult
+from postroom.core.requirements import Requirement
 from postroom.core.work import Checkout, Work
 from postroom.git import remotes
 from postroom.git.repository import Repository
@@ -34,6 +37,8 @@ class StepChecks:
         self._steps: dict[str, Step] = {}
         self._told = set[str]()
         """The topics for which this run's agent was sent back."""
+        self.tests: Answers = {}
+        """What that agent has named for the requirements."""
 
     def find_failure(self, run: PreparedRun) -> StepResult | None:
         """Return a failure that the target branch has too, but that an earlier step had repaired."""
@@ -44,7 +49,7 @@ class StepChecks:
         return failure if failure and failure.outcome is Outcome.FAILED else None
 
     def inspect(self, run: PreparedRun, result: str) -> list[str]:
-        """Return a remark about the lost work and the lost tests that the agent has not answered for."""
+        """Return a remark about the lost work, lost tests and requirements that the agent has not answered for."""
         judgement = self._judge(run, result, is_final=False)
         self._told.update(judgement.topics)
         return [judgement.text] if judgement.topics else []
@@ -52,7 +57,7 @@ class StepChecks:
     def conclude(self, run: PreparedRun, result: str) -> Judgement:
         """Return the verdict on a run whose agent is done, and add that agent's reasons to the evidence."""
         judgement = self._judge(run, result, is_final=True)
-        self._observations.evidence = list(judgement.findings)
+        self._observations.evidence = [*judgement.findings, *map(Finding.of_requirement, judgement.work.requirements)]
         return judgement
 
     def _judge(self, run: PreparedRun, result: str, *, is_final: bool) -> Judgement:
@@ -86,12 +91,18 @@ class StepChecks:
             has_foreign_code=start.has_foreign_code,
             unapproved=[start.step_id] if start.has_foreign_code and has_work and start.step_id else [],
         )
+        requirements = [Requirement(**values) for values in start.requirements]
+        earlier = [RequirementResult.from_json(values) for values in start.earlier_results]
+        claims = list_claims(requirements, self.tests, agent=self._job.agent, lineage=self._lineage, earlier=earlier)
+        if self._job.take and not is_final:  # a person has no way to name tests
+            claims = []
         completion = Completion(
             work=work,
             name=self._lineage.name or start.step_id,
             result=self._journal.redactor.text(result),
             told=self._told,
             reasons=of_others | start.reasons,
+            claims=claims,
             is_final=is_final,
         )
         return judge_step(step, replace(step_result, findings=findings), completion)

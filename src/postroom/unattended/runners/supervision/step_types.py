@@ -150,7 +150,7 @@ class Inspected:
 
     remarks: tuple[str, ...] = ()
     has_lost_work: bool = False
-    """Whether a remark is about an earlier step's work or an old test. The author hears of each such loss once."""
+    """Whether a remark is about an earlier step's work, an old test or a requirement. Each is made once."""
 
 
 Step = Prepare | AgentTurn | PersonTurn | Verify | Observe | Inspect

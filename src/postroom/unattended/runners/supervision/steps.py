@@ -304,6 +304,7 @@ class Steps:
 
     def _record_proposal(self, directive: Directive) -> None:
         self._reason = directive.note
+        self._step_checks.tests = directive.tests or {}
         if directive.outcome == "done" and not self._observations.summary:
             self._observations.summary = directive.note
         if directive.screenshots is not None:
