@@ -7,7 +7,7 @@ import shlex
 import statistics
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -92,6 +92,12 @@ Two agents take turns in a plan of {CHAIN_STEPS} steps, each of which comes afte
 predecessor, and adds a function and its test to two files that all steps share. The old tests do not sleep here, and
 there are no dependencies. A handover is the claim and the completion. The first is the quickest of steps 3 to 5, since
 each agent's first check makes its copy. The last step is checked as the whole plan.
+"""
+ROUTES = ["avatars", "posts", "comments", "imports", "reports"]
+ABOUT_REQUIREMENTS = """\
+A team does the same plan without and with requirements: two parallel steps, and a last one that merges them. The
+measured step has three of the five sentences, each of about 47 characters. The characters are those of the short
+answers to `claim` and `complete`, including these sentences.
 """
 ABOUT_MERGE = """\
 Two agents each add a function and its test, and a third one merges both. The table counts how often its completion
@@ -397,13 +403,72 @@ def measure_plan() -> None:
     publish("A plan of four steps", ABOUT_PLAN, rows)
 
 
+def call_tool(agent: Agent, name: str, **arguments: object) -> str:
+    """Return what Claude Code would read. The bridge ends with its input, so that stays open until the answer."""
+    client = {
+        "protocolVersion": "2025-06-18",
+        "capabilities": {},
+        "clientInfo": {"name": "claude-code", "version": "2"},
+    }
+    requests = [
+        {"jsonrpc": "2.0", "id": 0, "method": "initialize", "params": client},
+        {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": name, "arguments": arguments}},
+    ]
+    lines = shlex.join(json.dumps(request) for request in requests)
+    answers = '"$HOME/answers-$$"'
+    wait = f"until test $(wc -l < {answers}) = 2; do sleep 0.05; done"
+    print(f": > {answers}; {{ printf '%s\\n' {lines}; {wait}; }} | postroom mcp >> {answers}", file=agent.process.stdin)
+    result = json.loads(agent.do(f"tail -n 1 {answers}"))["result"]
+    assert not result.get("isError"), result
+    return result["content"][0]["text"]
+
+
+def read_step(agent: Agent, id: str, routes: Sequence[str] = (), *, names_tests: bool) -> int:
+    """Do a step that adds a module for each route, and return the characters that its agent has read."""
+    claim = call_tool(agent, "claim", id=id)
+    for route in routes:
+        agent.do(f"echo 'LIMIT = 1' > {route}.py")
+        agent.do(f"printf 'def test_{route}():\\n    assert __import__(\"{route}\").LIMIT\\n' > test_{route}.py")
+    tests = {str(ROUTES.index(route) + 1): f"test_{route}" for route in routes if names_tests}
+    verdict = call_tool(agent, "complete", id=id, lease_id=json.loads(claim)["lease_id"], tests=tests)
+    assert json.loads(verdict)["state"] == "done", verdict
+    return len(claim) + len(verdict)
+
+
+def measure_plan_with(requirements: list[str]) -> list[str]:
+    with open_team(packages=0, tests_s=0) as team:
+        ann = team.await_start(team.start_member("ann", CHECK))
+        lead = team.start_member("lead", CHECK)
+        steps = [
+            {"title": "a", "requirements": requirements[:3]},
+            {"title": "b", "requirements": requirements[3:]},
+            {"title": "last", "after": ["a", "b"]},
+        ]
+        file = team.data.with_name("plan.json")
+        file.write_text(json.dumps(steps))
+        plan = team.ask("todo", "import", str(file), "--queue", "inbox")
+        a, b, last = (step["id"] for step in plan["steps"])
+        in_step = read_step(ann, a, ROUTES[:3], names_tests=bool(requirements))
+        read_step(ann, b, ROUTES[3:], names_tests=bool(requirements))
+        in_last_step = read_step(lead, last, names_tests=False)
+        assert len(team.ask("plan", "show", plan["id"])["requirements"]) == len(requirements)
+        return [str(len(requirements)), str(count_runs(team)), f"{in_step:,}", f"{in_last_step:,}"]
+
+
+def measure_requirements() -> None:
+    requirements = [f"POST /{route} refuses a body over 1 MB with 413" for route in ROUTES]
+    rows = [["requirements", "test runs", "characters in a step", "in the last step"]]
+    rows += [measure_plan_with(texts) for texts in benchmark.size([[], requirements], smoke=[requirements])]
+    publish("Requirements", ABOUT_REQUIREMENTS, rows)
+
+
 def publish(heading: str, about: str, rows: list[list[str]]) -> None:
     report.publish("done", heading, f"{about}\n{report.to_markdown(rows)}")
 
 
 def main() -> None:
     parser = benchmark.create_parser(__doc__, rounds=3)
-    benchmark.add_parts(parser, ["complete", "turns", "worktree", "claims", "merge", "plan", "chain"])
+    benchmark.add_parts(parser, ["complete", "turns", "worktree", "claims", "merge", "plan", "chain", "requirements"])
     options = parser.parse_args()
     if "complete" in options.parts:
         measure_complete(options.rounds)
@@ -419,6 +484,8 @@ def main() -> None:
         measure_plan()
     if "chain" in options.parts:
         measure_chain()
+    if "requirements" in options.parts:
+        measure_requirements()
 
 
 if __name__ == "__main__":

@@ -72,9 +72,9 @@ def check_limits(texts: Sequence[str]) -> None:
     if len(texts) > MAX_REQUIREMENTS:
         problem = f"a task may have at most {MAX_REQUIREMENTS} requirements, such as unticked items of a checklist"
         raise TooLarge(problem, field="requirements", hint="split the task")
-    for text in texts:
+    for number, text in enumerate(texts, 1):
         if len(text) > MAX_LENGTH:
-            problem = f"a requirement may have at most {MAX_LENGTH} characters, and {text[:40]!r}… has {len(text):,}"
+            problem = f"a requirement may have at most {MAX_LENGTH} characters, and number {number} has {len(text):,}"
             raise TooLarge(problem, field="requirements", hint="move its details into a paragraph of their own")
 
 

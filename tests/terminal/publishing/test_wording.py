@@ -1,5 +1,6 @@
 """The description of a plan's pull request, and what is read from the settings."""
 
+import html
 from dataclasses import asdict
 
 import pytest
@@ -9,6 +10,7 @@ from postroom.checking.verify.evidence.model import Finding
 from postroom.checking.verify.reporting.summary import list_lines
 from postroom.core.markup import MAX_BODY
 from postroom.core.plans import name_branch
+from postroom.core.requirement_results import RequirementResult
 from postroom.core.work import Work
 from postroom.forges import remotes
 from postroom.forges.description import END, START
@@ -50,6 +52,24 @@ def test_the_text_of_agents_stays_text(text, forbidden):
     assert forbidden not in page
     assert "<h3>Steps</h3>" in page
     assert f"<h3>Checked by Postroom at {'a' * 40}</h3>" in page
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "@owner closes #12, <img src=x> ![a](b) [link](http://example.com)",
+        f"__init__.py has 2 * 3 * 4 ~~items~~ for $5 or $6 in C:\\* {END} &amp;",
+        "An open ` and ``` <!-- and",
+    ],
+)
+def test_a_requirement_and_its_reason_are_shown_as_they_were_typed(text):
+    result = RequirementResult(number=1, text=text, author="lead", agent="ann", reason=text)
+    body = describe(make_plan(requirements=[asdict(result)]))
+    page = MarkdownIt().enable("strikethrough").render(body)
+    assert page.replace("\u200b", "").count(html.escape(text)) == 2
+    assert "@owner" not in page
+    assert "closes #12" not in page
+    assert body.count(END) == 1
 
 
 def test_nobody_is_mentioned_and_no_marker_is_forged():

@@ -25,6 +25,10 @@ def complete(**result):
     return _end("complete", result=result)
 
 
+def complete_with_tests(tests):
+    return _end("complete", result="Done", tests=tests)
+
+
 def ask(question):
     return _end("ask", question=question)
 

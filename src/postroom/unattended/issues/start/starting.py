@@ -76,8 +76,8 @@ class Starter:
             except ForgeError as error:
                 wait_s = max(RETRY_START_S, error.retry_after_s if isinstance(error, Temporary) else 0)
                 return StartDecision(veto=f"cannot confirm the work: {describe(error)}", retry_in_s=wait_s)
-            except TooLarge as error:
-                return StartDecision(veto=f"{error}; {error.hint}")
+            except TooLarge as error:  # the checklist
+                return await self.vetoes.refuse(origin, f"{error}: {error.hint}")
             if decision.veto is not None:
                 return decision
         credentials = await fetching.variables(self.sources, runner, origin) if runner.fetch else {}

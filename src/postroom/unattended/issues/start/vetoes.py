@@ -14,6 +14,7 @@ from postroom.unattended.issues.briefing.rereading import reread
 from postroom.unattended.issues.continuation import redoing
 from postroom.unattended.issues.model import CATCH_UP, Decline, Record, Work
 from postroom.unattended.issues.notices.replies import Replies
+from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.theirs import starting as theirs
@@ -50,10 +51,14 @@ class Vetoes:
         if not reason and is_for_agent(todo):
             reason = await synced.claim(self.todos.db, record, todo)
         if reason:
-            text = f"Postroom has not started, because {reason}."
-            await self.todos.transaction(lambda tx: self.replies.say(tx, record.origin, text))
-            return StartDecision(veto=reason)
+            return await self.refuse(record.origin, reason)
         return await self._veto_changed_request(sides, work) if is_for_agent(todo) else None
+
+    async def refuse(self, origin: Origin, reason: str) -> StartDecision:
+        """Return a veto, and post its reason, which must be our own text."""
+        text = f"Postroom has not started, because {reason}."
+        await self.todos.transaction(lambda tx: self.replies.say(tx, origin, text))
+        return StartDecision(veto=reason)
 
     async def _redo_missing_work(self, record: Record, todo: Todo) -> str:
         """Replace a catch-up whose work this machine lacks with copies of the original todos, and return why."""
