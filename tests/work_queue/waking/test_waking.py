@@ -119,6 +119,19 @@ async def test_an_agent_that_does_no_work_is_woken_ever_more_rarely(team, person
     assert await team.woken_for(ann) == [urgent.id], "work ends the backoff"
 
 
+@pytest.mark.parametrize("is_added_by_lead", [True, False])
+async def test_a_lead_is_woken_at_once_however_often_its_step_has_waited_for_more(team, person, is_added_by_lead):
+    lead = await team.start("lead")
+    plan = await person.create_plan("Plan", {"task": {"queue": "inbox", "title": "X", "assignee": "lead"}})
+    task = plan.steps[0].id
+    for _ in range(3):
+        assert await team.woken_for(lead) == [task]
+        await lead.claim(task)
+        step = await (lead if is_added_by_lead else person).create("steps", "More", plan=plan.id)
+        assert bool(await team.mail(lead, after_s=3)) != is_added_by_lead
+        await person.complete(await person.claim(step))
+
+
 async def test_a_token_is_told_of_no_queue_that_it_may_not_use(team, person):
     token = await person.request("POST", "/v1/tokens", {"name": "carl", "queues": ["open"]})
     async with team.post.agent("carl") as carl:

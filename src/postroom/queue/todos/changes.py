@@ -6,7 +6,7 @@ from postroom.core.db import Row
 from postroom.core.ids import new_id
 from postroom.queue.todos import metrics
 from postroom.queue.todos.model import MergeState, Todo
-from postroom.queue.todos.requests import Completion, Outcome, TakenBack
+from postroom.queue.todos.requests import Completion, Outcome, Postponed
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
@@ -47,9 +47,14 @@ class TodoChanges:
         store = TodoStore(self.tx)
         [todo] = await store.load([id])
         if todo.state == "claimed" and todo.lease_id:
-            kind = Outcome if todo.owner == by else TakenBack
-            note = f"it waits for the steps that {by} has added"
-            await store.release([kind(id=id, lease_id=todo.lease_id, outcome="released", note=note)])
+            outcome = Postponed(
+                id=id,
+                lease_id=todo.lease_id,
+                outcome="released",
+                note=f"it waits for the steps that {by} has added",
+                cause="own_steps" if todo.owner == by else "others_steps",
+            )
+            await store.release([outcome])
         rows = [{"todo_id": id, "after_id": other, "on_failure": "hold", "wait_for": "merge"} for other in after]
         await self.tx.run("dependencies.add", rows=rows)
         await self._report(await self.tx.run("dependencies.block", id=id))

@@ -33,7 +33,7 @@ from {notices.changed} and coalesce(reason, '') = 'cancelled' and dismissed_at i
 union all
 select 'taken_back', attempts.owner, attempts.lease_id, id, queue, title, attempts.owner, attempts.note from attempts
 join todos on id = todo_id
-where ended_at {notices.is_recent} and cause = 'taken_back' and attempts.owner in {notices.readers};
+where ended_at {notices.is_recent} and cause in ('taken_back', 'others_steps') and attempts.owner in {notices.readers};
 
 -- name: lost_todos
 select * from (

@@ -282,3 +282,9 @@ class TakenBack(Outcome):
     """A release in the place of the owner."""
 
     cause: Literal["taken_back"] = "taken_back"
+
+
+class Postponed(Outcome):
+    """A release of a step that has got further predecessors, from its owner or from somebody else."""
+
+    cause: Literal["own_steps", "others_steps"]
