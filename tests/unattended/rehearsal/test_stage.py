@@ -32,10 +32,13 @@ def test_the_folder_and_the_runs_of_a_killed_rehearsal_go_and_those_of_a_running
     with open_stage() as running:
         killed = Name(f"{'0' * 8}{running.name.id[8:]}")
         killed.folder.mkdir()
-        with subprocess.Popen(["/bin/cat"], stdin=subprocess.PIPE, env={MARK: str(killed)}) as run, open_stage():
-            assert run.wait(PATIENCE_S) == -signal.SIGKILL
-            assert killed.is_over
-            assert not running.name.is_over
+        command = ["/bin/sh", "-c", "echo; read line"]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={MARK: str(killed)}) as run:
+            run.stdout.readline()  # until the program runs, its variables cannot be read
+            with open_stage():
+                assert run.wait(PATIENCE_S) == -signal.SIGKILL
+                assert killed.is_over
+                assert not running.name.is_over
     assert list(temporary.iterdir()) == []
 
 
