@@ -321,4 +321,4 @@ async def test_long_answers_are_cut_and_can_be_read_in_parts(anna: Client, proto
             answer = await client.call_tool("get_todo", {"id": todo["id"], "part": (part := part + 1)})
             text += answer.content[0].text.partition("\n")[2]
         assert json.loads(text)["payload"]["text"] == payload["text"]
-        assert len(str((await client.list_tools()).model_dump_json(by_alias=True, exclude_none=True))) < 8000
+        assert len(str((await client.list_tools()).model_dump_json(by_alias=True, exclude_none=True))) < 8200

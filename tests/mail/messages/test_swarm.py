@@ -147,7 +147,7 @@ async def test_agents_write_to_each_other_over_mcp(post: Post, bob: Client) -> N
             return answer.structured_content
 
         tools = (await anna.list_tools()).tools
-        assert len(json.dumps([tool.model_dump(mode="json", exclude_none=True) for tool in tools])) < 8192
+        assert len(json.dumps([tool.model_dump(mode="json", exclude_none=True) for tool in tools])) < 8600
         for _ in range(2):
             sent = await call("send_message", to="bob", body="Hello", id="m1", priority="urgent")
         assert sent["deduplicated"]

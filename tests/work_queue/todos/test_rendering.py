@@ -7,6 +7,7 @@ from pydantic import TypeAdapter
 from pydantic_core import to_json
 
 from postroom.core.check_requests import KnownCheck
+from postroom.core.requirements import Requirement
 from postroom.core.work import Work
 from postroom.queue.todos.model import Attempt, Created, Predecessor, Question, Rejection, Todo
 from postroom.queue.todos.rows import COLUMNS, read_todo
@@ -31,16 +32,17 @@ async def test_a_created_todo_is_returned_as_it_is_stored(anna, at_once):
 
 
 def test_each_column_reaches_the_field_of_its_name():
-    converted = {"trusted": True, "work": None}
+    converted = {"trusted": True, "work": None, "requirements": ()}
     row = {column: column for column in COLUMNS} | converted
     todo = read_todo(tuple(row.values()))
     assert {column: getattr(todo, column) for column in COLUMNS} == row
 
 
 def test_as_json_agrees_with_pydantic():
-    names = [name for name in Todo.__dataclass_fields__ if name != "work"]
+    names = [name for name in Todo.__dataclass_fields__ if name not in ("work", "requirements")]
     distinct = Todo(**{name: 1000 * place if name.endswith("_at") else name for place, name in enumerate(names, 1)})
     distinct.work = Work(agent="anna", verdict="passed")
+    distinct.requirements = (Requirement(number=1, text="Tax", author="anna"),)
     distinct.check = KnownCheck(command="pytest")
     distinct.warnings = ("left over",)
     distinct.payload, distinct.result, distinct.next_retry_at = '{"a": [1]}', "0", 5

@@ -17,8 +17,8 @@ from postroom.queue.todos import scope
 from postroom.queue.todos.model import OnFailure, WaitFor
 from postroom.queue.todos.requests import NewTodo
 
-STEPS = "Create a plan instead: [{ref, title, payload, assignee, after: [refs]}]. Other arguments are their defaults."
-REQUIREMENTS = "Short sentences, each to get a test. A step's `requirements` are sentences, or numbers of the plan's."
+STEPS = "Create a plan instead: [{ref, title, payload, assignee, after: [refs]}]. Other arguments are defaults."
+REQUIREMENTS = "Sentences that each need a test. A step may also give a number."
 GIVEN = {
     "queue",
     "title",
@@ -48,13 +48,13 @@ async def create_for(
     subject: Annotated[str | None, Field(description="Todos of one subject run one at a time.")] = None,
     after: Annotated[list[str] | None, Field(description="Ids of todos that must be done first.")] = None,
     plan: Annotated[str | None, Field(description="Add to this plan, or to this step's.")] = None,
-    revises: Annotated[str | None, Field(description="The step whose work this is to change.")] = None,
+    revises: Annotated[str | None, Field(description="The step whose work it changes.")] = None,
     requirements: Annotated[list[Any] | None, Field(description=REQUIREMENTS)] = None,
-    withdraws: Annotated[list[int] | None, Field(description="Numbers of the plan's requirements to drop.")] = None,
+    withdraws: Annotated[list[int] | None, Field(description="Requirements to drop.")] = None,
     on_failure: OnFailure = "hold",
     wait_for: Annotated[WaitFor, Field(description="Only for pull requests.")] = "merge",
     steps: Annotated[list[dict[str, Any]] | None, Field(description=STEPS)] = None,
-    notify: Annotated[bool, Field(description="Get a message when the plan ends or is stuck.")] = False,
+    notify: Annotated[bool, Field(description="Mail me when the plan ends or is stuck.")] = False,
 ) -> CallToolResult:
     """Create a todo, or a plan of ordered steps, for the agents that work on that queue."""
     shared = {

@@ -34,7 +34,7 @@ from postroom.queue.todos.model import SHOWN, OnFailure, Shown, State, Todo, Wai
 
 _NO_VALUES: tuple[Any, ...] = tuple(None for column in fields(Todo) if column.default is MISSING)
 MAX_PREDECESSORS = 1000
-TESTS = 'Test names by requirement number. "none: REASON" for no test, "unchanged: NAME" for behavior that has to stay.'
+TESTS = "Test names by requirement number. Or 'none: REASON', or 'unchanged: NAME' for behavior to keep."
 Subject = Annotated[Key, Field(description="What the work is about. Todos of one subject run one at a time, in order.")]
 Text = Annotated[
     str, StringConstraints(strip_whitespace=True, min_length=1, max_length=MAX_NOTE), BeforeValidator(clean)

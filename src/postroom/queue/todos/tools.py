@@ -117,7 +117,7 @@ async def fail(
     caller: Caller,
     id: Id,
     lease_id: LeaseId,
-    note: Annotated[str, Field(description="Why it failed. The next attempt reads this.")],
+    note: Annotated[str, Field(description="Why, for the next attempt.")],
     retry: bool = True,
 ) -> CallToolResult:
     """Fail this attempt. The todo is retried later, unless retry is false."""
