@@ -51,7 +51,7 @@ class TodoChanges:
                 id=id,
                 lease_id=todo.lease_id,
                 outcome="released",
-                note=f"it waits for the steps that {by} has added",
+                note=f"{by} added steps, and it comes back when they are done",
                 cause="own_steps" if todo.owner == by else "others_steps",
             )
             await store.release([outcome])
