@@ -84,8 +84,6 @@ class PlanGrowth:
             plan.requirements.withdraw(number)
         add_requirements(plan.requirements, caller, new.requirements, queues=plan.stored.queues)
         if not fresh:
-            if plan.is_finished and tuple(plan.requirements.requirements) != plan.stored.requirements:
-                raise Conflict("the plan is finished, so no check would see this", field="steps", hint="add a step too")
             await save_requirements(tx, caller, id, plan.requirements.requirements)
             return 0
         todos = scope.limit_trust(caller, [todo.model_copy(update={"plan": id}) for todo in fresh.values()])

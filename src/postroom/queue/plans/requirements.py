@@ -8,7 +8,7 @@ from postroom.core.db import Transaction
 from postroom.core.graph import find_reachable
 from postroom.core.requirement_results import RequirementResult, combine, find_latest, mark_shared_tests
 from postroom.core.requirements import Requirement, RequirementList, dump_requirements, load_requirements
-from postroom.errors import Forbidden
+from postroom.errors import Conflict, Forbidden
 from postroom.queue.plans.model import Plan, find_last_step
 from postroom.queue.plans.store import PlanStore
 from postroom.queue.todos.requests import Draft
@@ -37,12 +37,16 @@ async def save_requirements(tx: Transaction, caller: Caller, id: str, requiremen
     if not requirements:
         return
     store = PlanStore(tx)
-    await tx.run("plans.set_requirements", id=id, requirements=dump_requirements(requirements))
+    [plan] = await store.plans("get", id=id)
     members = await store.members(id)
     last = find_last_step(await store.steps(caller, {member.todo_id: ref for ref, member in members.items()}))
+    if last and last.status == "done" and tuple(requirements) != plan.requirements:
+        raise Conflict("the plan is finished, so no check would see this", field="requirements", hint="add a step too")
+    await tx.run("plans.set_requirements", id=id, requirements=dump_requirements(requirements))
+    current = {(requirement.number, requirement.text): requirement for requirement in requirements}
     for todo_id, stored in await tx.run("plans.shares", id=id):
         old = load_requirements(stored)
-        new = tuple(requirements[requirement.number - 1] for requirement in old)
+        new = tuple(current.get((requirement.number, requirement.text), requirement) for requirement in old)
         if last and todo_id == last.id:
             new = tuple(requirements)
         if new != old:

@@ -119,9 +119,7 @@ def dump(record: PlanStart | PlanPull | PlanFeedback | None) -> str | None:
 
 
 def _read_plan(row: Row) -> StoredPlan:
-    id, title, trusted, queues, created_by, created_at, checkout, task, start, pull_request, feedback, requirements = (
-        row
-    )
+    id, title, trusted, queues, created_by, created_at, checkout, task, start, pull, feedback, requirements = row
     return StoredPlan(
         id=id,
         title=title,
@@ -132,7 +130,7 @@ def _read_plan(row: Row) -> StoredPlan:
         directory=from_json(start or checkout)["directory"] if start or checkout else None,
         task=task,
         start=PlanStart(**from_json(start)) if start else None,
-        pull_request=PlanPull(**from_json(pull_request)) if pull_request else None,
+        pull_request=PlanPull(**from_json(pull)) if pull else None,
         feedback=PlanFeedback(**from_json(feedback)) if feedback else None,
         requirements=load_requirements(requirements),
     )
