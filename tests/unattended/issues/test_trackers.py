@@ -52,6 +52,18 @@ def split(post, hosted, standalone):
 
 
 @on_sqlite
+@pytest.mark.matrix
+@pytest.mark.real_run
+async def test_a_public_pull_request_does_not_quote_the_checklist_of_a_private_issue(split, hosted, standalone):
+    standalone.edit(split.issue, body="- [ ] Acme Corp gets its discount")
+    await split.opened()
+    [pull] = hosted.pulls()
+    assert "1. Acme Corp gets its discount" in min(split.data.glob("prompt-*")).read_text()
+    assert "1. (Its text is in the issue, which is private.)" in pull.body
+    assert "Acme" not in pull.body
+
+
+@on_sqlite
 async def test_both_conversations_reach_the_agent_and_each_has_its_own_trust(split, hosted, standalone):
     other = standalone.open_issue("Prices", "They are in cents.")
     standalone.comment(split.issue, f"See {standalone.name}-{other.number}")

@@ -17,6 +17,7 @@ from postroom.unattended.issues.pulls.model import PullVerdict
 from postroom.unattended.runners.model import Run, list_authors
 
 MERGE_CAVEATS = ("merge_conflict", "merge_unobserved")
+_PRIVATE_TEXT = "(Its text is in the issue, which is private.)"
 
 
 class Block(Record):
@@ -89,6 +90,16 @@ def collect(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str]
     details.append(f"{verb} by {_authors(runs)}. Cost: {_cost(runs)}. History: `postroom trace {run.todo_id}`")
     findings = _with_verdict(run, base)
     return Block(run_id=run.id, todo_id=run.todo_id, commit=commit, findings=findings, lines=lines, details=details)
+
+
+def without_requirement_texts(run: Run) -> Run:
+    """Return a run for a pull request that more people can read than its issue."""
+    findings = []
+    for finding in run.evidence:
+        if finding.requirement:
+            finding = Finding.of_requirement(dataclasses.replace(finding.requirement, text=_PRIVATE_TEXT))
+        findings.append(finding)
+    return dataclasses.replace(run, evidence=findings)
 
 
 def without_replies(words: str, findings: Sequence[Finding]) -> str:

@@ -135,6 +135,9 @@ class Publisher:
         record = await state.load(db, source, origin, view)
         await confidentiality.note_issue(db, record)
         record = await reading.with_destination(forge, record, record.work_of(todo))
+        issue = record.at_issue.forge.issue
+        if (issue and issue.confidential) or (record.tracked and not repository.private):
+            runs = [evidence.without_requirement_texts(run) for run in runs]
         work = DoneWork(
             attempt=attempt,
             origin=origin,
