@@ -14,7 +14,7 @@ from postroom.errors import TooLarge
         ("\ufeff- [ ] a\r\n-\xa0[\xa0]\xa0b\r-\t[ ]\tc  ", ["a", "b", "c"]),
         ("- [ ] a long\n  sentence\n\n  Its details.\n  - [ ] nested", ["a long sentence", "nested"]),
         ("- [ ] twice\n- [ ] twice", ["twice"]),
-        ("- [x] done\n- [X] done too\n- [ ] open", ["open"]),
+        ("- [x] done\n- [X] done too\n- [ ] ~~dropped~~\n- [ ] open", ["open"]),
         ("```\n- [ ] fenced\n```\n\n~~~md\n- [ ] fenced\n~~~\n\n    - [ ] indented", []),
         ("- [ ] a\n  ```\n  - [ ] fenced\n  ```", ["a"]),
         ("<!--\n- [ ] hidden\n-->", []),

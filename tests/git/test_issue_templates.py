@@ -39,4 +39,3 @@ def test_the_items_of_markdown_templates_and_of_forms_are_found(tmp_path):
         "I have read the manual",
         "I agree",
     }
-    assert list_template_items(Repository(tmp_path), "missing") == set()

@@ -13,8 +13,9 @@ from postroom.cli import background, output
 from postroom.cli.command import Command, Duration, Group, Id, WrongUsage, remember
 from postroom.cli.team_options import GivenOptions, choose_options, refuse_what_cannot_work
 from postroom.core.address import find_daemon
-from postroom.core.checklist import read_requirements
+from postroom.core.checklist import describe_count, read_requirements
 from postroom.core.console import say, warn
+from postroom.core.files import normalize_newlines
 from postroom.core.version import require_same_daemon
 from postroom.errors import Conflict, Invalid, NotFound, PostroomError, TooLarge
 from postroom.terminal.checker import without_tests
@@ -111,6 +112,7 @@ def start(
     """
     clone = require_repository("a team")
     _refuse_wrong_task(task)
+    task = task and normalize_newlines(task)
     if base and on:
         raise WrongUsage("give only one of --base and --on")
     if (base or on) and task is None:
@@ -236,6 +238,8 @@ def _describe_task(task: GivenTask, chosen: ChosenStart, *, lead: str) -> list[s
     start = chosen.start
     target = f", for {start.target}" if start.target else ""
     lines = [f"The task is on its way to {lead}, as the plan {name}. It begins at {start.commit[:7]}{target}."]
+    if task.requirements:
+        lines.append(f"Its checklist has {describe_count(task.requirements)}.")
     return [output.clean(line) for line in [*lines, *chosen.notes]]
 
 

@@ -6,10 +6,11 @@ from typing import NamedTuple
 from postroom.core.text import printable
 
 _BOX = re.compile(r"\[(?P<tick>[ xX]?)\]\s+(?P<text>\S.*)", re.DOTALL)
+_STRUCK_THROUGH = re.compile(r"~~[^~]+~~")
 
 
 class Checklist(NamedTuple):
-    """The text of each item, once and on one line."""
+    """The text of each item, once and on one line. One that is struck through counts as ticked."""
 
     unticked: list[str]
     ticked: list[str]
@@ -30,7 +31,7 @@ def read_checklist(markdown: str) -> Checklist:
         if item.type != "list_item_open" or content.type != "inline" or not box:
             continue
         text = printable(" ".join(box["text"].split()))
-        if box["tick"].strip():
+        if box["tick"].strip() or _STRUCK_THROUGH.fullmatch(text):
             ticked.append(text)
         else:
             unticked.append(text)
@@ -50,3 +51,7 @@ def read_requirements(task: object) -> list[str]:
 
         check_limits(texts)
     return texts
+
+
+def describe_count(count: int) -> str:
+    return "1 requirement" if count == 1 else f"{count} requirements"

@@ -24,15 +24,15 @@ PASSES_ANYWAY = ("passes_without_change", "not_compared")
 UNUSABLE = ("fails", "skipped", "missing", "ambiguous")
 OBSERVATIONS: dict[TestStatus, str] = {
     "fails_without_change": "passes, and fails without the change",
-    "lacks_api": "passes; without the change, it fails only for lack of an import, a name or a fixture",
+    "lacks_api": "passes; without the change, it only fails to import or find a new name",
     "passes_without_change": "passes without the change too",
     "not_compared": "passes, and was not run without the change",
     "flaky": "both failed and passed on the same files",
     "fails": "fails",
     "skipped": "is skipped, or expected to fail",
-    "missing": "is not among the tests that ran",
+    "missing": "is not the name of a single test that ran",
     "ambiguous": "is the name of many tests",
-    "unobserved": "was named, but Postroom has seen no result of it on these files",
+    "unobserved": "is not confirmed, since Postroom has no test report for these files",
 }
 MARKS: dict[Level, str] = {"good": "✅", "warning": "⚠️", "note": "▫️"}
 MAX_SHOWN_TESTS = 10
@@ -47,10 +47,16 @@ class NamedTest:
     name: str
     """With its file, if the check has found it. Otherwise it is as the agent has written it."""
     status: TestStatus = "unobserved"
+    parameters: str = ""
+    """The end of its name, if that is one case of a test function."""
     digest: str = ""
-    """Of its source, followed by any parameters, by which it is found after a later step has renamed it."""
+    """Of its source, by which it is found after a later step has renamed it."""
     also_for: list[int] = field(default_factory=list)
     """The other requirements for which it is named."""
+
+    @property
+    def function(self) -> str:
+        return self.name.removesuffix(self.parameters)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,10 +88,10 @@ class RequirementResult(Requirement):
         return cls(**{**values, "tests": [NamedTest(**test) for test in values["tests"]]})
 
     def list_details(self, literal: Callable[[str], str] = str, prose: Callable[[str], str] = str) -> list[str]:
-        """Return a sentence for each test and each remark. `literal` gets names, and `prose` an agent's words."""
-        lines = [f"Added later by {literal(self.author)}."] if self.is_later else []
+        """Return a sentence for each test and each remark. `literal` gets names of tests, and `prose` other words."""
+        lines = [f"Added later by {prose(self.author)}."] if self.is_later else []
         if self.withdrawn_by:
-            return [*lines, f"Withdrawn by {literal(self.withdrawn_by)}."]
+            return [*lines, f"Withdrawn by {prose(self.withdrawn_by)}."]
         tests = sorted(self.tests, key=lambda test: test.status not in UNUSABLE)
         for test in tests[:MAX_SHOWN_TESTS]:
             line = f"{literal(test.name)} {OBSERVATIONS[test.status]}."
@@ -97,9 +103,10 @@ class RequirementResult(Requirement):
         if not (tests or self.is_pending):
             lines.append("No test is named.")
         if self.is_unchanged:
-            lines.append(f"{literal(self.agent)} says that this asks for something to stay as it is.")
+            lines.append(f"{prose(self.agent)} says that this asks for something to stay as it is.")
         if self.reason:
-            lines.append(f"{literal(self.agent)} says: {prose(self.reason)}")
+            verb = "says" if self.is_answered else "was asked for one, and gave only this result"
+            lines.append(f"{prose(self.agent)} {verb}: {prose(self.reason)}")
         return lines
 
     def without_observations(self) -> Self:
@@ -114,7 +121,8 @@ class RequirementResult(Requirement):
         statuses = {test.status for test in self.tests}
         if statuses.intersection(UNUSABLE):
             return "warning"
-        if any(test.status == "fails_without_change" and not test.also_for for test in self.tests):
+        has_own_test = any(test.status == "fails_without_change" and not test.also_for for test in self.tests)
+        if has_own_test and not self.is_unchanged:
             return "good"
         if statuses.intersection(NEEDS_CHANGE) or (self.is_unchanged and statuses.intersection(PASSES_ANYWAY)):
             return "note"
@@ -169,16 +177,20 @@ def combine(requirement: Requirement, results: Sequence[RequirementResult]) -> R
 
 def mark_shared_tests(results: Sequence[RequirementResult]) -> list[RequirementResult]:
     """Say of each test for which other requirements it is named."""
-    numbers = defaultdict(list)
+    by_function = defaultdict(list)
     for result in results:
         for test in result.tests:
             if not result.withdrawn_by:
-                numbers[test.name].append(result.number)
+                by_function[test.function].append((result.number, test.parameters))
     marked = []
     for result in results:
         tests = []
         for test in result.tests:
-            tests.append(replace(test, also_for=[number for number in numbers[test.name] if number != result.number]))
+            numbers = set()
+            for number, parameters in by_function[test.function]:
+                if parameters == test.parameters or not (parameters and test.parameters):  # a function has all cases
+                    numbers.add(number)
+            tests.append(replace(test, also_for=sorted(numbers - {result.number})))
         marked.append(replace(result, tests=tests))
     return marked
 

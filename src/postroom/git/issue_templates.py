@@ -20,9 +20,7 @@ _TEMPLATE = re.compile(r"(.*/)?issue_templates?(/[^/]+)?\.(md|ya?ml)", re.IGNORE
 
 def list_template_items(git: Repository, revision: str) -> set[str]:
     """Return the text of each checkbox, as `read_checklist` finds it in an issue."""
-    paths = []
-    with suppress(GitError):  # the run reports a base that is missing
-        paths = git.records("ls-tree", "-r", "--name-only", "--end-of-options", revision, *_PLACES)
+    paths = git.records("ls-tree", "-r", "--name-only", "--end-of-options", revision, *_PLACES)
     items: set[str] = set()
     for path in [*filter(_TEMPLATE.fullmatch, paths)][:MAX_TEMPLATES]:
         with suppress(GitError, ValueError, yaml.YAMLError):  # no forge offers a template that it cannot read

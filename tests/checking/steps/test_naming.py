@@ -21,6 +21,7 @@ ENTRIES = [
     ),
     entry("web/cart.test.ts", "cart > adds up 2.5 items"),
     entry("shop/cart/cart_test.go", "TestTotal", "/empty_cart"),
+    entry("root_test.go", "TestRoot"),
     entry("src/test/java/com/shop/CartTest.java", "CartTest.testTotal"),
     entry("src/cart.rs", "cart::tests::adds_up"),
     *(entry(f"test_{number}.py", "test_init") for number in range(11)),
@@ -55,6 +56,10 @@ def find(name, *, is_complete=True, **known):
         ("cart.test.ts \u203a cart \u203a adds up 2.5 items", ADDS_UP),
         ("example.com/shop/cart.TestTotal", "shop/cart/cart_test.go > TestTotal"),
         ("TestTotal/empty_cart", "shop/cart/cart_test.go > TestTotal/empty_cart"),
+        ("--- PASS: TestTotal/empty cart (0.00s)", "shop/cart/cart_test.go > TestTotal/empty_cart"),
+        ("shop.TestRoot", "root_test.go > TestRoot"),
+        ("tests/test_cart.py::Cart::test_total PASSED [ 50%]", TOTAL),
+        ("adds up 2.5 items (45ms)", ADDS_UP),
         ("com.shop.CartTest#testTotal", "src/test/java/com/shop/CartTest.java > CartTest.testTotal"),
         ("tests::adds_up", "src/cart.rs > cart::tests::adds_up"),
     ],
@@ -91,13 +96,20 @@ def test_a_name_of_many_tests_is_ambiguous():
     ("name", "digest", "expected"),
     [
         ("test_cart.py::test_size", "abc", "app/tests/test_cart.py::test_limit"),
-        ("test_cart.py::test_size[1]", "abc[1]", "app/tests/test_cart.py::test_limit[1]"),
-        ("test_cart.py::test_size[2]", "abc[2]", "test_cart.py::test_size[2]"),
+        ("test_cart.py::test_size[1]", "abc", "app/tests/test_cart.py::test_limit[1]"),
+        ("test_cart.py::test_size[2]", "abc", "test_cart.py::test_size[2]"),
         ("app/tests/test_old.py::test_x", "", "app/tests/test_old.py::test_now"),
     ],
 )
 def test_a_renamed_test_is_followed(name, digest, expected):
-    assert [test.name for test in find(name, digest=digest)] == [expected]
+    parameters = "".join(name.partition("[")[1:])
+    assert [test.name for test in find(name, digest=digest, parameters=parameters)] == [expected]
+
+
+def test_a_new_test_with_a_similar_name_is_suggested():
+    assert (
+        NameResolver(Catalog(entries=ENTRIES)).suggest("Mixin.test_limits")[0] == "app/tests/test_cart.py::test_limit"
+    )
 
 
 def test_what_merged_work_has_shown_of_a_test_still_holds():

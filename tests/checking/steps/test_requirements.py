@@ -33,6 +33,7 @@ def judge(*answers, lineage=None, agent="ann"):
         (["flaky"], "warning", False),
         (["unchanged: passes_without_change"], "note", False),
         (["Unchanged:not_compared"], "note", False),
+        (["unchanged: fails_without_change"], "note", False),
         (["none: only wording"], "warning", False),
         ([], "warning", True),
         (["skipped"], "warning", True),
@@ -54,6 +55,12 @@ def test_one_test_for_everything_is_plain_and_not_green():
     assert results[1].list_details() == [
         "fails_without_change passes, and fails without the change. It is also named for requirements 1 and 3."
     ]
+
+
+def test_a_function_shares_each_of_its_cases_and_they_share_nothing():
+    entry = CatalogEntry(file="", function="f", status="lacks_api", cases={"[1]": "lacks_api", "[2]": "lacks_api"})
+    claims = judge(["f"], ["f[1]"], ["f[2]"])
+    assert [result.tests[0].also_for for result in confirm(claims, Catalog(entries=[entry]))] == [[2, 3], [1], [1]]
 
 
 def after(edges, *, is_last_step=True, is_trusted=True, **answers):

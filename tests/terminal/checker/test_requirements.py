@@ -54,27 +54,27 @@ def test_each_claim_is_confirmed_or_sent_back_once_without_a_further_run(team):
     assert refusal.code == 1
     assert [line for line in refusal.text.replace("error: ", "").splitlines() if "❌" in line] == [
         '❌ Requirement 6 ("Case 6"): test_limit.py::test_later is skipped, or expected to fail.',
-        '❌ Requirement 7 ("Case 7"): test_limit[500] is not among the tests that ran.',
+        '❌ Requirement 7 ("Case 7"): test_limit[500] is not the name of a single test that ran.',
         '❌ Requirement 9 ("Case 9"): no test is named.',
     ]
     assert complete(ann, id, "7=test_limit", result="I left 9 out").code == 0
     assert (team.data / "checkers/ann.log").read_text().endswith("an earlier pass of the same files\n")
     work = team.show(id)["work"]
     assert observed(work["requirements"]) == [
-        ("good", "fails_without_change"),
+        ("note", "fails_without_change"),
         ("warning", "passes_without_change"),
         ("note", "lacks_api"),
         ("note", "passes_without_change"),
         ("warning",),
         ("warning", "skipped"),
-        ("good", "fails_without_change"),
+        ("note", "fails_without_change"),
         ("warning", "passes_without_change"),
         ("warning",),
     ]
     assert "No test stands behind requirements 2, 5, 6, 8 and 9" in work["warnings"]
     shown = team.run("todo", "show", id)
     assert "ann says: only wording" in shown
-    assert "ann says: I left 9 out" in shown
+    assert "ann was asked for one, and gave only this result: I left 9 out" in shown
 
 
 def test_the_last_step_inherits_renamed_tests_and_is_asked_about_an_omission(team):

@@ -7,6 +7,7 @@ Runners spell one test as `tests/test_cart.py::Cart::test_total`, `tests.test_ca
 import re
 from collections import defaultdict
 from collections.abc import Sequence
+from difflib import get_close_matches
 from pathlib import PurePosixPath
 
 from postroom.checking.verify.evidence.catalog import Catalog, CatalogEntry
@@ -15,8 +16,11 @@ from postroom.checking.verify.evidence.tally import Test
 from postroom.core.requirement_results import NEEDS_CHANGE, PASSES_ANYWAY, NamedTest
 
 MAX_MATCHES = 10
+MAX_SUGGESTIONS = 3
 _UNITTEST = re.compile(r"(?P<method>\w+) \((?P<place>[\w.]+?)(?:\.(?P=method))?\)")
 """How unittest prints a test: `test_total (tests.test_cart.Cart.test_total)`."""
+_AROUND = re.compile(r"^--- PASS: | PASSED\b.*| \([\d.]+ ?m?s\)$")
+"""What a runner prints around the name of a test that passes."""
 _WORD = re.compile(r"\w+")
 
 Match = tuple[CatalogEntry, str]
@@ -35,7 +39,7 @@ class NameResolver:
 
     def find(self, named: NamedTest) -> list[NamedTest]:
         """Return the tests of this name with their statuses, or else the name with the reason that there are none."""
-        matches = self._match(named.name) or self._follow_rename(named)
+        matches = self._match(named.name) or self._follow_rename(named) or self._match(_AROUND.sub("", named.name))
         matches = [match for match in matches if match[0].is_changed] or matches
         if not matches:
             return [NamedTest(name=named.name, status="missing" if self._catalog.is_complete else "unobserved")]
@@ -45,8 +49,13 @@ class NameResolver:
             if named.status in NEEDS_CHANGE and status in PASSES_ANYWAY and not entry.is_changed:
                 status = named.status  # the earlier work that has added it is part of the base by now
             name = entry.name + parameters
-            tests[name] = NamedTest(name=name, status=status, digest=entry.digest + parameters if entry.digest else "")
+            tests[name] = NamedTest(name=name, status=status, parameters=parameters, digest=entry.digest)
         return list(tests.values()) if len(tests) <= MAX_MATCHES else [NamedTest(name=named.name, status="ambiguous")]
+
+    def suggest(self, name: str) -> list[str]:
+        """Return the new and edited tests whose names are most like one that was not found."""
+        names = {entry.function: entry.name for entry in self._catalog.entries if entry.is_changed}
+        return [names[function] for function in get_close_matches(name, names, n=MAX_SUGGESTIONS, cutoff=0.5)]
 
     def _match(self, name: str) -> list[Match]:
         name = name.strip("`")
@@ -56,7 +65,9 @@ class NameResolver:
         for word in dict.fromkeys(_WORD.findall(name)):
             for entry in self._by_last_word.get(word, ()):
                 for parameters in ("", *entry.cases):
-                    if name.endswith(parameters) and _is_name_of(name.removesuffix(parameters), entry):
+                    # Go reports a subtest with underscores in place of its spaces.
+                    has_case = name.endswith(parameters) or name.replace(" ", "_").endswith(parameters)
+                    if has_case and _is_name_of(name[: len(name) - len(parameters)], entry):
                         matches.append((entry, parameters))
         return [(entry, parameters) for entry, parameters in matches if entry.name + parameters == name] or matches
 
@@ -64,11 +75,9 @@ class NameResolver:
         """Find a test that an earlier check has seen, by its body or by the name that it has on the base."""
         matches = []
         for entry in self._catalog.entries:
-            for parameters in ("", *entry.cases):
-                has_same_body = entry.digest and entry.digest + parameters == named.digest
-                had_this_name = entry.old_name and entry.old_name + parameters == named.name
-                if has_same_body or had_this_name:
-                    matches.append((entry, parameters))
+            has_same_body = entry.digest and entry.digest == named.digest
+            if (has_same_body or entry.old_name == named.function) and named.parameters in ("", *entry.cases):
+                matches.append((entry, named.parameters))
         return matches
 
 
@@ -87,7 +96,7 @@ def _is_name_of(name: str, entry: CatalogEntry) -> bool:
     file = PurePosixPath(entry.file)
     stem = "" if file.suffix == ".go" else file.stem  # Go names a test by its folder
     place = [*_WORD.findall(f"{file.parent.name} {stem}"), *suites]
-    return bool(place) and _is_subsequence(place, given)
+    return bool(place or entry.file) and _is_subsequence(place, given)
 
 
 def _is_subsequence(words: Sequence[str], others: Sequence[str]) -> bool:

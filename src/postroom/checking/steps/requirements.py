@@ -19,7 +19,7 @@ from postroom.core.requirement_results import (
 from postroom.core.requirements import Requirement
 
 _ASK_FOR_TESTS = (
-    "Do and test what is missing. Then complete the todo again, and name single tests for these requirements: "
+    "Do and test what is missing. Then complete the todo again, and name all tests for each of these requirements: "
     'tests={"%(number)s": ["NAME"]}, or --test %(number)s=NAME. '
     'If one has no test, give "none: REASON" in place of a name.'
 )
@@ -89,8 +89,12 @@ def list_problems(unanswered: Sequence[RequirementResult]) -> list[str]:
     return lines
 
 
-def ask_for_tests(unanswered: Sequence[RequirementResult]) -> str:
+def ask_for_tests(unanswered: Sequence[RequirementResult], catalog: Catalog) -> str:
     lines = [f"❌ {line}." for line in list_problems(unanswered)]
+    resolver = NameResolver(catalog)
+    missing = [test.name for result in unanswered for test in result.tests if test.status == "missing"]
+    if similar := dict.fromkeys(name for wrong in missing for name in resolver.suggest(wrong)):
+        lines.append(f"New or edited tests with similar names: {', '.join(similar)}")
     return "\n".join([*lines, _ASK_FOR_TESTS % {"number": unanswered[0].number}])
 
 

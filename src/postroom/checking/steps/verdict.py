@@ -156,7 +156,7 @@ def _send_back_once(work: Work, result: StepResult, losses: Sequence[Loss], comp
     if tests:
         texts.append(lost_tests.ask_to_restore_tests(tests))
     if unanswered:
-        texts.append(requirements.ask_for_tests(unanswered))
+        texts.append(requirements.ask_for_tests(unanswered, result.catalog))
     if untold:
         work = replace(work, verdict="incomplete", summary=summarize(untold))
         texts.insert(0, ask_to_restore(untold))

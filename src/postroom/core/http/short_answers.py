@@ -11,7 +11,7 @@ UNNEEDED = {
     "adapter", "endpoint_id", "ack_within_ms", "status_since", "seen_at", "waiting_for", "AgentView.work",
     "seq", "inbox_seq", "client_id", "message_id", "Delivery.attempts", "Attempt.todo_id", "Question.todo_id",
     "Reservation.id", "Plan.directory", "PlanResult.step", "is_commit_tested", "Work.requirements",
-    "Requirement.author", "Requirement.is_later", "digest",
+    "Requirement.author", "Requirement.is_later", "digest", "NamedTest.parameters",
 }  # fmt: skip
 """Each is the name of a field in any class, or has the name of its class."""
 USUAL = {

@@ -78,7 +78,7 @@ def add_revision(plan: Plan, feedback: Feedback, *, text: str = "", is_asked: bo
         parts.append(f"First run: {command_to_merge(list(feedback.merges.values()))}")
     last = find_last_step(plan["steps"])
     number = 1 + sum((step["ref"] or "").startswith(f"{REVISION} ") for step in plan["steps"])
-    topics = [" ".join(text.split())] if text else list(dict.fromkeys(feedback.topics))
+    topics = [" ".join(text.splitlines()[0].split())] if text else list(dict.fromkeys(feedback.topics))
     step = {
         "ref": f"{REVISION} {number}",
         "title": f"Revise: {some_of(topics)}"[:MAX_TITLE],

@@ -11,7 +11,7 @@ from postroom.checking.verify.reporting.summary import MARKS, list_lines
 from postroom.core.listing import some_of
 from postroom.core.markup import clip, code_span, inert, inert_line, prose, quote
 from postroom.core.redaction import Redactor
-from postroom.core.requirement_results import RequirementResult
+from postroom.core.requirement_results import RequirementResult, list_warnings
 from postroom.core.work import select_fields
 from postroom.forges.description import sign_evidence
 from postroom.terminal.checker.secrecy import redact_fields
@@ -82,7 +82,8 @@ def _list_steps(plan: FinishedPlan, scrubber: Scrubber) -> str:
 def _write_report(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, warnings: Sequence[str]) -> str:
     work = plan.work
     stored = [select_fields(Finding, values) for values in plan.findings if values["kind"] not in _OUTDATED]
-    reported = tuple(list_lines([Finding(**values) for values in stored], "warning"))
+    results = [RequirementResult.from_json(redact_fields(values, scrubber)) for values in plan.requirements]
+    reported = (*list_lines([Finding(**values) for values in stored], "warning"), *list_warnings(results))
     lines = [plan.obstacle, *warnings, *(warning for warning in plan.warnings if not warning.endswith(reported))]
     if stored and len(plan.works) > 1 and not work.is_whole_plan:
         lines.append("This report compares only the last step with the work before it")
@@ -95,8 +96,7 @@ def _write_report(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, warnin
     if stored:
         more_lines.append(_IN_RUN if work.run_id else _IN_TERMINAL)
     findings = [Finding(**redact_fields(values, scrubber)) for values in stored]
-    for values in plan.requirements:
-        findings.append(Finding.of_requirement(RequirementResult.from_json(redact_fields(values, scrubber))))
+    findings += map(Finding.of_requirement, results)
     return render(findings, commit=commit, more_lines=more_lines)
 
 

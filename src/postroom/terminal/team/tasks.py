@@ -19,6 +19,7 @@ MAX_TITLE = 72
 class GivenTask(NamedTuple):
     plan_id: str
     is_new: bool
+    requirements: int = 0
 
 
 def give_task(team: Team, text: str, start: PlanStart) -> GivenTask:
@@ -30,7 +31,8 @@ def give_task(team: Team, text: str, start: PlanStart) -> GivenTask:
     step = {"ref": TASK, "title": title, "assignee": team.lead.name, "payload": briefing.write_task(team, text)}
     new = {"title": title, "queue": team.queue, "steps": [step], "task": text, "start": asdict(start), "notify": True}
     new["requirements"] = read_requirements(text)
-    return GivenTask(ask_daemon("POST", "/v1/plans", new)["id"], is_new=True)
+    plan = ask_daemon("POST", "/v1/plans", new)
+    return GivenTask(plan["id"], is_new=True, requirements=len(plan["requirements"]))
 
 
 def list_open_plans(team: Team) -> list[dict[str, Any]]:

@@ -5,7 +5,6 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.core.checklist import Checklist, read_checklist
 from postroom.core.files import decode, normalize_newlines
 from postroom.git import remotes
 from postroom.git.diff_lines import OldPosition, shown_lines
@@ -68,11 +67,11 @@ class Checkout:
             return {path: self._read_text(f"{base}:{path}") for path in templates}
         return {}
 
-    def read_checklist(self, body: str, base: str) -> Checklist:
-        """Return the checklist of an issue, without the items of the issue templates on a revision."""
-        checklist = read_checklist(body)
-        of_templates = list_template_items(self._git, base) if checklist.unticked else set()
-        return checklist._replace(unticked=[text for text in checklist.unticked if text not in of_templates])
+    def list_template_items(self, base: str, *, online: bool) -> set[str]:
+        """Return the checkboxes of the issue templates on a revision. The clone may be behind, so it is fetched."""
+        with suppress(GitError):  # the run reports a base that is missing
+            return list_template_items(self._git, remotes.current_commit(self._git, base, online=online, warnings=[]))
+        return set()
 
     def recent_subjects(self, base: str) -> list[str]:
         """Return the first lines of the latest commit messages, which show the repository's convention."""

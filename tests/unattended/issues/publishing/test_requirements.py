@@ -18,12 +18,7 @@ class Cart(unittest.TestCase):
 """
 FIX = "echo 'LIMIT = 9' > cart.py; echo '    def test_limit(self): self.assertEqual(cart.LIMIT, 9)' >> test_cart.py"
 TEXT = "- [ ] I have searched for duplicates\n- [x] Agree on it\n- [ ] The limit is 9\n- [ ] Tell @owner"
-FILES = {
-    "cart.py": "LIMIT = 1\n",
-    "test_cart.py": TEST,
-    ".gitignore": "__pycache__\n",
-    ".github/ISSUE_TEMPLATE/bug.md": "- [ ] I have searched for duplicates",
-}
+FILES = {"cart.py": "LIMIT = 1\n", "test_cart.py": TEST, ".gitignore": "__pycache__\n"}
 
 
 @pytest.mark.real_run
@@ -33,6 +28,7 @@ async def test_the_list_is_in_the_pull_request_and_stays_true(post, hosted, monk
     hosted.commit("main", FILES)
     shop = Project(post, hosted)
     await shop.configure(runner={"check": f"{sys.executable} -m unittest", "check_merge": True}, poll_interval_s=3600)
+    hosted.commit("main", {".github/ISSUE_TEMPLATE/bug.md": "- [ ] I have searched for duplicates"})  # not yet fetched
     script = f"grep -q test_limit test_cart.py || {{ {FIX}; }}{complete_with_tests({1: 'test_limit'})}"
 
     todo = await shop.work(script, kind=ISSUE, facts={"text": TEXT})
@@ -43,20 +39,21 @@ async def test_the_list_is_in_the_pull_request_and_stays_true(post, hosted, monk
     confirmed = "- ✅ 1. The limit is 9\n  - `test_cart.py::Cart::test_limit` passes, and fails without the change."
     [pull] = hosted.pulls()
     assert f"{confirmed}\n- ⚠️ 2. Tell @\u200b" in pull.body
+    assert "- ⚠️ No test stands behind requirement 2" in pull.body
     assert "duplicates" not in pull.body
 
     hosted.edit(shop.issue, body="- [x] The limit is 9\n- [ ] Old carts work")
     await shop.work(f"echo Limits > NEWS{complete_with_tests({3: 'unchanged: test_old'})}", kind=FEEDBACK)
     [pull] = hosted.pulls()
     assert confirmed in pull.body
-    assert "Withdrawn by `the issue`." in pull.body
-    assert "- ▫️ 3. Old carts work\n  - Added later by `the issue`." in pull.body
+    assert "Withdrawn by the issue." in pull.body
+    assert "- ▫️ 3. Old carts work\n  - Added later by the issue." in pull.body
 
     hosted.commit(pull.head, {"test_cart.py": TEST})
     await shop.state.polling.poll_now("forge")
     await post.let_pass(rechecks.QUIET_S)
     assert await settle_rechecks(post) == []
-    assert "- ⚠️ 1. The limit is 9\n  - `test_cart.py::Cart::test_limit` is not among" in hosted.pulls()[0].body
+    assert "- ⚠️ 1. The limit is 9\n  - `test_cart.py::Cart::test_limit` is not the name" in hosted.pulls()[0].body
 
 
 async def test_an_issue_with_too_many_requirements_is_refused_with_the_limit(post, hosted):

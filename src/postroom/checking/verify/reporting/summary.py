@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from postroom.checking.verify.evidence.model import VERDICTS, Finding, Level, is_unchecked, list_requirements
 from postroom.checking.verify.evidence.wording import SHOWN_REMARK
-from postroom.core.requirement_results import RequirementResult
+from postroom.core.requirement_results import RequirementResult, list_warnings
 
 Quote = Callable[[str], str]
 """Sets untrusted text apart."""
@@ -78,7 +78,8 @@ class Summary:
                 text = f"{lines.pop().text}; {text}"
             lines.append(Line(finding.level, text, finding.kind in _ESSENTIAL, _gist_of(finding)))
             follows_pass = is_plain_pass
-        return lines
+        lines += [Line("warning", text) for text in list_warnings(self.requirements)]
+        return sorted(lines, key=lambda line: list(MARKS).index(line.level))
 
     @property
     def requirements(self) -> list[RequirementResult]:

@@ -4,7 +4,9 @@ import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from postroom.core.checklist import Checklist
 from postroom.core.markdown import quoted
+from postroom.core.requirements import check_limits
 from postroom.core.settings import Runner
 from postroom.errors import TooLarge
 from postroom.forges import description
@@ -76,12 +78,16 @@ class Starter:
             except ForgeError as error:
                 wait_s = max(RETRY_START_S, error.retry_after_s if isinstance(error, Temporary) else 0)
                 return StartDecision(veto=f"cannot confirm the work: {describe(error)}", retry_in_s=wait_s)
-            except TooLarge as error:  # the issue's checklist
-                return await self.vetoes.refuse(origin, f"{error}: {error.hint}")
             if decision.veto is not None:
                 return decision
         credentials = await fetching.variables(self.sources, runner, origin) if runner.fetch else {}
         decision = replace(decision, fetch_variables=credentials)
+        if origin and decision.checklist and decision.checklist.unticked:
+            try:
+                checklist = await _without_templates(decision.checklist, runner, credentials)
+            except TooLarge as error:
+                return await self.vetoes.refuse(origin, f"{error}: {error.hint}")
+            decision = replace(decision, checklist=checklist)
         if source and origin and decision.is_review:
             await obtain(decision.their_commit, decision, runner, source, origin)  # the run reports a failure
         is_merged_in = todo.kind in ON_THEIR_COMMIT and facts_of(todo).get("ref") and not decision.counterpart
@@ -121,7 +127,7 @@ class Starter:
         subjects = await asyncio.to_thread(checkout.recent_subjects, runner.base) if source.publish else []
         branch = await self.admission.choose_branch(forge, record, work)
         decision = replace(
-            await self.task_writer.write(runner, sides, record, work, templates=templates, subjects=subjects),
+            await self.task_writer.write(sides, record, work, templates=templates, subjects=subjects),
             merge=await asyncio.to_thread(base_to_merge, runner, record, work),
             published=await state.published_commits(db, source.name, origin.subject),
             is_merged=view.pull_state == "merged",
@@ -151,7 +157,7 @@ class Starter:
         if not commit:
             return StartDecision(veto="its todo does not say which commit of the fork to review")
         decision = replace(
-            await self.task_writer.write(runner, sides, record, work, templates={}, subjects=[]),
+            await self.task_writer.write(sides, record, work, templates={}, subjects=[]),
             task=f"Review {pull.url} at {commit}, which is to be merged into `{pull.base}`.",
             guidance=guidance.FOR_REVIEW,
             is_review=True,
@@ -179,7 +185,7 @@ class Starter:
         sides = await self._sides(record, tracker)
         if veto := await self.vetoes.find(runner, sides, work):
             return veto
-        decision = await self.task_writer.write(runner, sides, record, work, templates={}, subjects=[])
+        decision = await self.task_writer.write(sides, record, work, templates={}, subjects=[])
         return replace(decision, guidance=guidance.for_local_work(reason, record))
 
     async def _sides(self, record: Record, tracker: Tracker) -> list[Side]:
@@ -201,6 +207,15 @@ class Starter:
             if not await self.todos.db.run("issues.is_pushing", subject=origin.subject):
                 return
             await asyncio.sleep(0.1)
+
+
+async def _without_templates(checklist: Checklist, runner: Runner, credentials: dict[str, str]) -> Checklist:
+    """Leave out the items of the repository's issue templates. Raise TooLarge if the others exceed the limits."""
+    checkout = Checkout(runner.repository, credentials)
+    of_templates = await asyncio.to_thread(checkout.list_template_items, runner.base, online=runner.fetch)
+    unticked = [text for text in checklist.unticked if text not in of_templates]
+    check_limits(unticked)
+    return checklist._replace(unticked=unticked)
 
 
 async def _note_route(tx: TodoTransaction, host: Origin, todo: Todo) -> None:

@@ -4,9 +4,7 @@ import asyncio
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from postroom.core.checklist import Checklist
-from postroom.core.requirements import check_limits
-from postroom.core.settings import Runner
+from postroom.core.checklist import Checklist, read_checklist
 from postroom.forges.code_host import CodeHost
 from postroom.forges.model import Attachment, PullRequest, Ref
 from postroom.queue.todos.model import Question, Todo
@@ -25,7 +23,6 @@ from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.store import IssueStore
 from postroom.unattended.issues.theirs import reading
 from postroom.unattended.issues.theirs import starting as theirs
-from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import Section, StartDecision
 from postroom.unattended.runners.scheduling.prompt import list_answers
 
@@ -42,7 +39,6 @@ class TaskWriter:
 
     async def write(
         self,
-        runner: Runner,
         sides: Sequence[Side],
         record: Record,
         work: Work,
@@ -52,7 +48,7 @@ class TaskWriter:
     ) -> StartDecision:
         """Write the task, and note that the work begins."""
         threads = [await read_thread(side.poll, side.record, work) for side in sides]
-        checklist = await _read_checklist(runner, record, work, threads[0])
+        checklist = await _read_checklist(record, work, threads[0])
         images = []
         for side, thread in zip(sides, threads, strict=True):
             images += await _read_images(side, thread)
@@ -119,14 +115,12 @@ async def with_failed_checks(
     return replace(decision, context=[*decision.context, Section(text)])
 
 
-async def _read_checklist(runner: Runner, record: Record, work: Work, thread: VisibleThread) -> Checklist | None:
-    """Return the checklist of an issue whose text is trusted. Raise TooLarge if it exceeds the limits."""
+async def _read_checklist(record: Record, work: Work, thread: VisibleThread) -> Checklist | None:
+    """Return the checklist of an issue whose text is trusted."""
     issue = record.at_issue.forge.issue
     if not issue or issue.ref.pull or thread.body is None or record.reviewed_by(work):
         return None
-    checklist = await asyncio.to_thread(Checkout(runner.repository).read_checklist, thread.body, runner.base)
-    check_limits(checklist.unticked)
-    return checklist
+    return await asyncio.to_thread(read_checklist, thread.body)
 
 
 def _list_further_replies(record: Record, thread: VisibleThread, todo: Todo) -> list[str]:
