@@ -121,12 +121,13 @@ class RequirementResult(Requirement):
         statuses = {test.status for test in self.tests}
         if statuses.intersection(UNUSABLE):
             return "warning"
-        has_own_test = any(test.status == "fails_without_change" and not test.also_for for test in self.tests)
-        if has_own_test and not self.is_unchanged:
+        if self.is_unchanged:
+            return "note" if statuses.intersection(NEEDS_CHANGE + PASSES_ANYWAY) else "warning"
+        # A borrowed test is how a requirement that was left out looks tested.
+        own_statuses = {test.status for test in self.tests if not test.also_for}
+        if "fails_without_change" in own_statuses:
             return "good"
-        if statuses.intersection(NEEDS_CHANGE) or (self.is_unchanged and statuses.intersection(PASSES_ANYWAY)):
-            return "note"
-        return "warning"
+        return "note" if "lacks_api" in own_statuses else "warning"
 
 
 def read_answer(requirement: Requirement, entries: Sequence[str], *, agent: str) -> RequirementResult:
@@ -196,9 +197,16 @@ def mark_shared_tests(results: Sequence[RequirementResult]) -> list[RequirementR
 
 
 def list_warnings(results: Sequence[RequirementResult]) -> list[str]:
-    """Return one line for all requirements with a ⚠️, if there are any."""
-    numbers = [result.number for result in results if result.level == "warning"]
-    return [f"No test stands behind {_list_numbers(numbers)}"] if numbers else []
+    """Return a line for all requirements with a ⚠️ of each kind."""
+    numbers_by_warning = defaultdict(list)
+    for result in results:
+        if result.level != "warning":
+            continue
+        if any(test.also_for and test.status in NEEDS_CHANGE for test in result.tests):
+            numbers_by_warning["Only shared tests stand behind"].append(result.number)
+        else:
+            numbers_by_warning["No test stands behind"].append(result.number)
+    return [f"{warning} {_list_numbers(numbers)}" for warning, numbers in numbers_by_warning.items()]
 
 
 def describe_requirements(results: Sequence[RequirementResult]) -> list[str]:

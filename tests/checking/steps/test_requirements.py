@@ -5,6 +5,7 @@ import pytest
 from postroom.checking.steps.requirements import confirm, find_unanswered, list_claims
 from postroom.checking.verify.evidence.catalog import Catalog, CatalogEntry
 from postroom.core.check_requests import Handover, Lineage
+from postroom.core.requirement_results import list_warnings
 from postroom.core.requirements import Requirement
 from postroom.core.work import Work
 
@@ -51,7 +52,8 @@ def test_what_an_answer_leads_to(answer, level, is_sent_back):
 
 def test_one_test_for_everything_is_plain_and_not_green():
     results = judge(*[["fails_without_change"]] * 3)
-    assert [result.level for result in results] == ["note"] * 3
+    assert [result.level for result in results] == ["warning"] * 3
+    assert list_warnings(results) == ["Only shared tests stand behind requirements 1, 2 and 3"]
     assert results[1].list_details() == [
         "fails_without_change passes, and fails without the change. It is also named for requirements 1 and 3."
     ]

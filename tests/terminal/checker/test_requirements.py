@@ -61,16 +61,17 @@ def test_each_claim_is_confirmed_or_sent_back_once_without_a_further_run(team):
     assert (team.data / "checkers/ann.log").read_text().endswith("an earlier pass of the same files\n")
     work = team.show(id)["work"]
     assert observed(work["requirements"]) == [
-        ("note", "fails_without_change"),
+        ("warning", "fails_without_change"),
         ("warning", "passes_without_change"),
         ("note", "lacks_api"),
         ("note", "passes_without_change"),
         ("warning",),
         ("warning", "skipped"),
-        ("note", "fails_without_change"),
+        ("warning", "fails_without_change"),
         ("warning", "passes_without_change"),
         ("warning",),
     ]
+    assert "Only shared tests stand behind requirements 1 and 7" in work["warnings"]
     assert "No test stands behind requirements 2, 5, 6, 8 and 9" in work["warnings"]
     shown = team.run("todo", "show", id)
     assert "ann says: only wording" in shown
