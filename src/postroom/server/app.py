@@ -50,6 +50,7 @@ from postroom.server.core_services import OPERATIONS
 from postroom.server.lazy_tools import LazyTools
 from postroom.server.monitoring.metrics import MeasureRequests
 from postroom.server.pages import view
+from postroom.server.pages.submissions import Submissions
 from postroom.server.reader_responses import RedactForReaders
 from postroom.server.services import Services
 from postroom.sources.settings_file import load_settings_file
@@ -107,6 +108,7 @@ def create_app(settings: Settings, collaborators: Collaborators | None = None) -
     app.router.routes += OPERATION_ROUTES
     for routes in ROUTES:
         app.router.routes += routes.router.routes  # `include_router` would build each of them again
+    app.state.submissions = Submissions()
     app.mount("/static", StaticFiles(directory=view.FOLDER / "static"))
 
     # It takes a second to write, so that is done once, and nobody else has to wait meanwhile.

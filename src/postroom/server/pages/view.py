@@ -1,12 +1,13 @@
 """What every page has in common: who looks at it, how it is drawn, and what guards its forms."""
 
 import asyncio
+import hashlib
 import json
 import re
 import secrets
 import time
 from collections.abc import AsyncIterator
-from contextlib import suppress
+from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
@@ -29,14 +30,14 @@ from postroom.core.db.tasks import wait_until_set
 from postroom.core.fields import to_datetime
 from postroom.core.http import http
 from postroom.core.http.body import read_form
-from postroom.core.http.lazy import LazyRoute
 from postroom.core.http.services import services_of
 from postroom.core.money import describe_cost, dollars
-from postroom.core.text import explain, printable
+from postroom.core.text import clean, explain, printable
 from postroom.core.version import VERSION
 from postroom.errors import Forbidden, Invalid, Unauthenticated, Unavailable
 from postroom.server.monitoring.model import Status
 from postroom.server.pages import markdown
+from postroom.server.pages.submissions import PageRoute, key_of
 from postroom.server.pages.task_runners import TaskRunner, list_task_runners
 from postroom.server.services import Services
 from postroom.unattended.issues.pulls.model import OwnPull
@@ -93,6 +94,11 @@ def explain_refusal(error: Exception | None) -> str:
     return str(error or "")
 
 
+def element_id(*names: object) -> str:
+    """Return an id by which a live update recognizes an element, whatever characters its names have."""
+    return "id-" + hashlib.sha256(repr(names).encode()).hexdigest()[:12]
+
+
 def _show(value: Any) -> Any:
     """Make text safe to read. What jinja2 itself has made is a subclass of `str`."""
     return printable(value) if type(value) is str else value
@@ -111,7 +117,7 @@ templates.filters["money"] = lambda record: describe_cost(record.cost_usd, recor
 templates.filters |= {"dollars": dollars, "markdown": markdown.render, "code": markdown.with_code}
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
 templates.globals |= {"version": VERSION, "started": STARTED, "summarize": Summary}
-templates.globals |= {"nonce": secrets.token_hex, "fold_notes": fold_notes}
+templates.globals |= {"nonce": partial(secrets.token_hex, 16), "element_id": element_id, "fold_notes": fold_notes}
 
 
 def draw(template: str, values: dict[str, Any], code: int = 200) -> Response:
@@ -132,6 +138,11 @@ class View:
     def todo_access(self) -> Caller:
         """The caller with which to read the todos of an issue or run, once that is known to be visible."""
         return replace(self.caller, queues=None) if self.caller.is_reader else self.caller
+
+    @property
+    def submission_key(self) -> str:
+        """The idempotency key for what this form creates. Unlike `Submissions`, it lasts through a restart."""
+        return str(self.request.state.submission_key)
 
     async def check_session(self) -> None:
         """Raise Unauthenticated if the session has ended since the request began."""
@@ -207,14 +218,38 @@ async def _check_origin(request: Request) -> None:
         raise Forbidden("this form was not sent from a page of Postroom, so nothing was done")
 
 
-async def _read_form(request: Request) -> AsyncIterator[dict[str, str]]:
+@asynccontextmanager
+async def receive_form(request: Request, *, needs_session: bool) -> AsyncIterator[dict[str, str]]:
+    """Give the fields of a form, unless it has been accepted before."""
     try:
         form = await read_form(request)
         request.state.unsent_text = form.get("text", "").strip()  # the page of an error gives it back
-        await _identify(request)  # the token may have been revoked while the body arrived
-        yield form
+        if needs_session:
+            await _identify(request)  # the token may have been revoked while the body arrived
+        nonce = form.pop("nonce", "") or secrets.token_hex()
+        key = key_of(_own_address(request), form | {"nonce": nonce})
+        request.state.submission_key = key
+        async with request.app.state.submissions.once(request, key):
+            yield form
+    except ValidationError as error:
+        raise Invalid(f"nothing was done: {explain_refusal(error)}") from error
     except (LookupError, ValueError) as error:
         raise Invalid("this form has a missing or invalid field, so nothing was done") from error
+
+
+async def _read_form(request: Request) -> AsyncIterator[dict[str, str]]:
+    async with receive_form(request, needs_session=True) as form:
+        yield form
+
+
+def read_text(form: dict[str, str], limit: int) -> str:
+    """Return what was typed into a form's text box; raise Invalid if that is blank or too long."""
+    text: str = clean(form["text"]).strip()
+    if not text:
+        raise Invalid("the text is empty, so nothing was done")
+    if len(text) > limit:
+        raise Invalid(f"the text is longer than {limit:,} characters, so nothing was done")
+    return text
 
 
 Visit = Annotated[View, Depends(_open)]
@@ -222,7 +257,7 @@ Visit = Annotated[View, Depends(_open)]
 Form = Annotated[dict[str, str], Depends(_read_form)]
 """What was filled in, and the name and value of the button that was pressed."""
 
-router = APIRouter(route_class=LazyRoute, include_in_schema=False, dependencies=[Depends(_check_origin)])
+router = APIRouter(route_class=PageRoute, include_in_schema=False, dependencies=[Depends(_check_origin)])
 """Has the routes of all pages."""
 
 

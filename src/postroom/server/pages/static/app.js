@@ -21,41 +21,61 @@ document.addEventListener('click', async event => {
   setTimeout(() => { button.textContent = 'Copy'; delete button.dataset.keep; }, 1500);
 });
 
-// Makes an element like a fresh one, but keeps every node that need not change: with it stay focus, selection, scrolling,
-// open menus and what somebody is typing. Children with an id are the same if that is. A [data-keep] never changes.
+// A form is in use while it has the focus, and for good once it is typed into or sent. Its nonce is then changed, since
+// a browser restores only changed fields on Back: the text returns with its nonce, and cannot be sent a second time.
+const marked = new WeakSet();
+const isMarked = form => marked.has(form) || form.elements.nonce?.value !== form.elements.nonce?.defaultValue;
+const mark = ({ target }) => {
+  const form = target.closest('form');
+  if (!form || isMarked(form)) return;
+  marked.add(form);
+  if (form.elements.nonce) form.elements.nonce.value += '-used';
+};
+document.addEventListener('input', mark);
+document.addEventListener('submit', mark);
+const findInUse = () => [
+  ...all('form').filter(form => isMarked(form) || form.matches(':focus-within')),
+  ...all('.menu[open]'),
+];
+
+// Makes an element like a fresh one. Idiomorph matches elements by their ids, so focus, selection and scrolling stay.
+// What is in use is neither changed nor removed, and so keeps naming what the user saw. A [data-keep] is never changed.
 const update = (old, fresh) => {
-  if (old.isEqualNode(fresh) || old.hasAttribute?.('data-keep')) return;
-  if (old.nodeName !== fresh.nodeName) return old.replaceWith(fresh);
-  if (old.nodeType !== Node.ELEMENT_NODE) { old.data = fresh.data; return; }
-  for (const { name } of [...old.attributes]) if (name !== 'open' && name !== 'style' && !fresh.hasAttribute(name)) old.removeAttribute(name);
-  for (const { name, value } of fresh.attributes) if (name !== 'open' && old.getAttribute(name) !== value) old.setAttribute(name, value);
-  const ids = new Set([...fresh.children].map(child => child.id));
-  [...old.children].forEach(child => { if (child.id && !ids.has(child.id)) child.remove(); });
-  let next = old.firstChild;
-  for (const child of [...fresh.childNodes]) {
-    const same = child.id ? [...old.children].find(known => known.id === child.id) : next && !next.id && next;
-    if (!same) { old.insertBefore(child, next); continue; }
-    if (same !== next) old.insertBefore(same, next);
-    next = same.nextSibling;
-    update(same, child);
-  }
-  while (next) { const rest = next.nextSibling; next.remove(); next = rest; }
+  const inUse = findInUse();
+  Idiomorph.morph(old, fresh, {
+    callbacks: {
+      beforeNodeMorphed: node => !inUse.includes(node) && !node.hasAttribute?.('data-keep'),
+      beforeNodeRemoved: node => !inUse.some(used => node.contains(used)),
+      beforeAttributeUpdated: name => name !== 'open' && name !== 'style',
+    },
+  });
 };
 
 // Live updates: after each change, the page is fetched again. A hidden page needs none.
 const live = one('#live');
 let source, paused = false, last = Promise.resolve();
 const say = text => { live.textContent = text; };
+// Shows the reason in place of a page that may no longer be seen. Only what the user has typed stays.
+const leave = fresh => {
+  paused = true;
+  source?.close();
+  one('main', fresh).append(...all('form textarea').filter(box => box.value !== box.defaultValue));
+  document.title = fresh.title;
+  document.body.replaceWith(fresh.body);
+};
 const refresh = async () => {
-  const answer = await fetch(location.href);
-  if (!answer.ok || paused) return;
+  // A page names a [data-url] if its own address would show something else later.
+  const answer = await fetch(one('main').dataset.url ?? location.href, { signal: AbortSignal.timeout(60_000) });
+  const isGone = [401, 403, 404].includes(answer.status);
+  if (!(answer.ok || isGone) || paused) return;
   const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html');
   addCopyButtons(fresh);
+  if (isGone) return leave(fresh);
   // A reader who has scrolled to the end of a [data-follow] stays at its end.
   const followed = one('[data-follow]'), end = () => followed?.getBoundingClientRect().bottom;
   const isAtEnd = scrollY > 0 && end() > 0 && end() <= innerHeight;
   // The box below a growing log stays in its place while somebody writes in it.
-  const box = one('#steer:focus-within'), boxTop = box?.getBoundingClientRect().top;
+  const box = one('#steering form:focus-within'), boxTop = box?.getBoundingClientRect().top;
   all('[data-live]').forEach(part => update(part, one('#' + part.id, fresh)));
   if (box && boxTop < innerHeight) scrollBy(0, box.getBoundingClientRect().top - boxTop);
   else if (isAtEnd && end() > innerHeight) scrollBy(0, end() - innerHeight + 48);
@@ -74,7 +94,9 @@ const connect = () => {
   source.onmessage = queueRefresh;
   source.onerror = () => {
     say('Not connected');
-    if (source.readyState === EventSource.CLOSED) setTimeout(connect, 3000);
+    if (source.readyState !== EventSource.CLOSED) return;
+    queueRefresh(); // the server has refused the stream, perhaps because the session has ended
+    setTimeout(connect, 3000);
   };
 };
 if (live) {
