@@ -49,6 +49,7 @@ class Package:
 PACKAGES = [
     Package(name="actionlint", program="actionlint", conda_version="1.7"),
     Package(name="bubblewrap", program="bwrap"),
+    Package(name="caddy", program="caddy", conda_version="2.11"),
     Package(name="cargo", program="cargo"),
     Package(name="chromium", program="chromium"),
     Package(name="curl", program="curl"),

@@ -124,7 +124,7 @@ class _Watch:
                 problem = "was cancelled" if todo["reason"] == "cancelled" else "failed"
                 raise PostroomError(f"the task {problem}: {todo['note']}", hint=f"postroom trace {short(self._id)}")
             if todo["blocked"] == "answer":
-                self._answer(todo["questions"][-1]["question"])
+                self._answer(todo["questions"][-1]["question"], number=len(todo["questions"]))
             else:
                 self._tell(self._describe(todo))
                 time.sleep(POLL_S)
@@ -159,19 +159,22 @@ class _Watch:
             )
         return "starting" if is_free else f"queued, while {self._runner} {agents[0]['state'] if agents else 'is gone'}"
 
-    def _answer(self, question: str) -> None:
+    def _answer(self, question: str, *, number: int) -> None:
         topic = _get(f"/v1/todos/{self._id}/gate")
         heading = f"Postroom needs your approval of {topic}" if topic else "The agent asks"
         click.echo(f"\n{heading}:\n{output.indent(question)}\n", err=True)
         if not sys.stdin.isatty():
             awaited = "approval" if topic else "an answer"
-            raise Conflict(f"the task waits for {awaited}", hint=f"postroom todo answer {short(self._id)} TEXT")
+            hint = f"postroom todo answer {short(self._id)} --question {number} TEXT"
+            raise Conflict(f"the task waits for {awaited}", hint=hint)
         try:
             answer = click.prompt("Answer", err=True)
         except click.Abort:
             raise KeyboardInterrupt from None
-        with suppress(Conflict):  # it was answered elsewhere
-            call("POST", f"/v1/todos/{self._id}/answer", {"answer": answer})
+        try:
+            call("POST", f"/v1/todos/{self._id}/answer", {"answer": answer, "question": number})
+        except Conflict:
+            output.warn("Your answer was not used, since the question is no longer open.")
 
     def _tell(self, text: str) -> None:
         if text != self._said or time.monotonic() > self._said_at + REMIND_S:

@@ -10,7 +10,6 @@ from postroom.cli.work import draw_requirements, draw_work, has_check, label_of
 from postroom.core.listing import some_of
 
 Todo = dict[str, Any]
-NEXT_STEPS = {"approval": "postroom todo approve @last", "answer": "postroom todo answer @last TEXT"}
 """The command that frees a todo, by what blocks it."""
 
 
@@ -18,7 +17,7 @@ def say_state(todo: Todo) -> str:
     """Return a todo's state in the word of the screens."""
     if todo["reason"]:
         return "cancelled" if todo["reason"] == "cancelled" else "dead"
-    if todo["blocked"] in NEXT_STEPS or _blockers(todo):
+    if todo["blocked"] in ("approval", "answer") or _blockers(todo):
         return "blocked"
     return str(output.STATES.get(todo["state"], todo["state"]))
 
@@ -119,8 +118,10 @@ def show_todo(todo: Todo, work: dict[str, Any] | None = None) -> None:
         blocks += [f"  {each['asked_by']} {verb}, {ago(each['asked_at'])}", output.indent(each["question"])]
         blocks += [f"  {each['answered_by']} answered", output.indent(each["answer"])] if each["answer"] else []
     output.answer(todo, "\n".join(blocks))
-    if step := NEXT_STEPS.get(todo["blocked"]):
-        output.next_steps(step)
+    if todo["blocked"] == "approval":
+        output.next_steps("postroom todo approve @last")
+    elif todo["blocked"] == "answer":
+        output.next_steps(f"postroom todo answer @last --question {len(todo['questions'])} TEXT")
     elif failed := [id for id, standing in _blockers(todo).items() if standing == "failed"]:
         output.next_steps(f"postroom todo retry {short(failed[0])}", "postroom todo unblock @last")
     remember(todo["id"])

@@ -202,9 +202,16 @@ class TodoVerbs(Verbs):
         """Dismiss a dead letter, which then counts as cancelled."""
         return await self._on_todo("POST /v1/todos/{id}/dismiss", id)
 
-    async def answer(self, id: str | Todo, answer: str) -> Todo:
-        """Answer the question that blocks a todo."""
-        return await self._on_todo("POST /v1/todos/{id}/answer", id, answer=answer)
+    async def answer(self, id: str | Todo, answer: str, *, question: int | None = None) -> Todo:
+        """Answer the question that blocks a todo.
+
+        Args:
+            question: Answer only if the open question has this number, which is its place in `questions`, from 1.
+                If `id` is a todo that waits for an answer, the default is the question that it shows.
+        """
+        if question is None and isinstance(id, dict) and id.get("blocked") == "answer":
+            question = len(id.get("questions", ())) or None
+        return await self._on_todo("POST /v1/todos/{id}/answer", id, answer=answer, question=question)
 
     async def approve(self, id: str | Todo, *, event_id: str | None = None) -> Todo:
         """Let runners start an untrusted todo. For admins.

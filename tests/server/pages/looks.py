@@ -26,3 +26,12 @@ async def check_looks(page: Page) -> None:
         await page.set_viewport_size({"width": width, "height": 800})
         await page.emulate_media(color_scheme="dark" if theme == "dark" else "light")
         assert (await page.evaluate(TOO_WIDE), await page.evaluate(SERIOUS)) == (0, []), f"{width} px, {theme}"
+
+
+def watch(page: Page) -> list[str]:
+    """Return a list to which the page's errors will be added, and what it asks of others."""
+    faults: list[str] = []
+    page.on("pageerror", lambda error: faults.append(str(error)))
+    page.on("console", lambda message: faults.append(message.text) if message.type == "error" else None)
+    page.on("request", lambda sent: None if "//postroom.localhost:" in sent.url else faults.append(sent.url))
+    return faults

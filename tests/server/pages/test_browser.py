@@ -1,32 +1,24 @@
 """The web pages in a real browser, on a company's afternoon."""
 
 import json
-import re
 from collections.abc import AsyncIterator
 from pathlib import Path
 
 import httpx2
 import pytest
 import pytest_asyncio
-from playwright.async_api import Browser, BrowserContext, Page, async_playwright, expect
+from playwright.async_api import Browser, BrowserContext, Page, expect
 
 from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.sources.signatures import hex_sha256
-from server.pages.looks import CHROMIUM, TOO_WIDE, check_looks, needs_browser
+from server.pages.looks import TOO_WIDE, check_looks, needs_browser, watch
 from standins.company import PAGES, SETTINGS, close_tabs, open_page, open_pages, run_company
-from standins.night_shift import configure, run_night_shift, start_run
+from standins.night_shift import configure, start_run
 from standins.scripted_claude import MARKUP
 
 pytestmark = [needs_browser, pytest.mark.asyncio(loop_scope="session")]
 fixture = pytest_asyncio.fixture(loop_scope="session", scope="module")
-
-
-@fixture
-async def chromium() -> AsyncIterator[Browser]:
-    """Start a browser."""
-    async with async_playwright() as playwright:
-        yield await playwright.chromium.launch(executable_path=CHROMIUM)
 
 
 @fixture
@@ -47,15 +39,6 @@ async def page(company: tuple[BrowserContext, Client]) -> AsyncIterator[Page]:
     yield page
     await close_tabs(page)
     assert faults == []
-
-
-def watch(page: Page) -> list[str]:
-    """Return a list to which the page's errors will be added, and what it asks of others."""
-    faults: list[str] = []
-    page.on("pageerror", lambda error: faults.append(str(error)))
-    page.on("console", lambda message: faults.append(message.text) if message.type == "error" else None)
-    page.on("request", lambda sent: None if "//postroom.localhost:" in sent.url else faults.append(sent.url))
-    return faults
 
 
 @pytest.mark.parametrize("name", PAGES)
@@ -97,39 +80,6 @@ async def test_keys_copying_and_the_pause(page: Page, company: tuple[BrowserCont
     await company[1].request("PATCH", f"/v1/todos/{id}", {"title": "Renamed"})
     await page.locator("#live").click()
     await expect(page.locator("h1")).to_have_text("Renamed")
-
-
-async def test_every_button_does_what_it_says(chromium: Browser, tmp_path: Path) -> None:
-    async with run_company(tmp_path), open_pages(chromium, tmp_path) as (context, _):
-        page = await context.new_page()
-        faults, addresses, pressed = watch(page), [], set()
-        for name in PAGES:
-            await open_page(page, name)
-            addresses.append(page.url)
-        while addresses:
-            await page.goto(addresses[-1])
-            buttons = page.locator("main form[method=post] button")
-            route = re.sub(r"td_[\w-]+", "", page.url)
-            labels = [(route, re.sub(r"\d+", "", text)) for text in await buttons.all_text_contents()]
-            left = [place for place, label in enumerate(labels) if label not in pressed]
-            if not left:
-                addresses.pop()
-                continue
-            button = buttons.nth(left[0])
-            pressed.add(labels[left[0]])
-            await button.evaluate("button => { for (let up = button; up; up = up.parentElement) up.open = true }")
-            for field in await button.locator("xpath=ancestor::form").locator(":required, [name=cron]").all():
-                typed = {"name": "typed", "cron": "@daily", "steps": '{"title": "Typed"}'}.get(
-                    await field.get_attribute("name")
-                )
-                await field.fill(await field.input_value() or typed or "Typed by a test")
-            async with page.expect_response(lambda answer: answer.request.method == "POST") as answer:
-                await button.click()
-            assert (await answer.value).status == 303, labels[left[0]]
-            await expect(page.locator("#pages")).to_be_visible()
-        assert faults == []
-        await page.goto("/agents")
-        await expect(page.locator("#agent-ann")).not_to_be_attached()
 
 
 async def test_who_waits_for_an_answer_is_shown_with_the_way_there(page: Page) -> None:
@@ -205,12 +155,6 @@ async def test_a_live_update_does_not_extend_an_approval_to_unread_text(chromium
         assert not (await admin.request("GET", f"/v1/todos/{id}"))["trusted"]
 
 
-@pytest_asyncio.fixture(loop_scope="session")
-async def shift(chromium, tmp_path):
-    async with run_night_shift(chromium, tmp_path) as shift:
-        yield shift
-
-
 @pytest.mark.journey
 async def test_the_pages_of_runs_are_complete_and_easy_to_read(shift):
     page = await shift.context.new_page()
@@ -251,17 +195,21 @@ async def test_a_run_is_followed_and_stopped(shift):
 
     await say("First")
     assert await page.evaluate("scrollY") == 0
-    await page.evaluate("scrollTo(0, document.body.scrollHeight)")
+    await page.get_by_role("link", name="Transcript").click()
+    await expect(page.get_by_text("First 39")).to_be_in_viewport()
     await say("Second")
     await expect(page.get_by_text("Second 39")).to_be_in_viewport()
 
     await page.get_by_role("link", name="Diff").click()
     await expect(page.locator(".added")).to_contain_text("create index")
-    await page.get_by_text("Stop", exact=True).click()
-    await page.get_by_role("button", name="Stop the run").click()
+    other_tab = await shift.context.new_page()
+    await other_tab.goto(page.url)
+    await other_tab.get_by_text("Stop", exact=True).click()
+    await other_tab.get_by_role("button", name="Stop the run").click()
+    await page.bring_to_front()
     await expect(page.locator("#run")).to_contain_text("Stopped by admin", timeout=60_000)
-    await page.get_by_role("link", name="Diff").click()
-    await expect(page.locator(".added")).to_contain_text("create index")
+    await expect(page.locator("#final-diff .added")).to_contain_text("create index")
+    await expect(page.get_by_text("Stop", exact=True)).not_to_be_attached()
     await page.get_by_role("link", name="Open todo").click()
     await expect(page.locator(".head")).to_contain_text("Cancelled")
 

@@ -36,6 +36,24 @@ async def test_a_link_outlasts_previews_and_signs_in_one_browser(anna, stranger)
     await check_refused(stranger, link, "has been used")
 
 
+async def test_an_invitation_asks_before_it_signs_somebody_else_out(anna, browser):
+    link = await invite(anna)
+    question = await browser.post(
+        link, headers=OWN
+    )  # a link from another site brings no cookie, so its page did not ask
+    assert "signed in as admin" in question.text
+    assert "Signed in as admin" in await read(browser, "/issues")
+    await browser.post(link, data={"replace": "admin"}, headers=OWN)
+    assert "Signed in as rita" in await read(browser, "/issues")
+
+
+async def test_one_form_that_is_sent_four_times_at_once_signs_in_each_time(anna, stranger):
+    link = await invite(anna)
+    answers = await asyncio.gather(*(stranger.post(link, data={"nonce": "1"}, headers=OWN) for _ in range(4)))
+    assert [answer.status_code for answer in answers] == [303] * 4
+    assert len({answer.headers["set-cookie"] for answer in answers}) == 1
+
+
 async def test_an_expired_revoked_or_cut_link_is_refused(post, anna, stranger):
     expired = await invite(anna, ttl_s=60)
     revoked = await invite(anna, "rolf")
@@ -88,7 +106,8 @@ async def test_the_page_and_the_commands_manage_the_same_invitations(post, brows
     assert "pages_url" in warning
     assert "rita by admin" in await read_text(browser, "/colleagues")
     await press(browser, "/colleagues", revoke_invitation=rita["id"])
-    wrong = await browser.post("/colleagues", data={"name": "two words", "role": "reader"}, headers=OWN)
+    wrong = await browser.post("/colleagues", data={"name": "two words", "role": "admin"}, headers=OWN)
+    assert '<option value="admin" selected>' in wrong.text
     assert "like a user name" in wrong.text
     await browser.post("/colleagues", data={"name": "rolf", "role": "reader"}, headers=OWN)
 

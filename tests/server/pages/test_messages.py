@@ -5,7 +5,9 @@ import re
 
 import pytest
 
-from server.pages.support import press, read
+from postroom.mail.messages.store import MessageStore
+from postroom.queue.checks.service import notice_for
+from server.pages.support import OWN, press, read
 
 
 @pytest.fixture(autouse=True)
@@ -42,3 +44,24 @@ async def test_cancel_applies_to_one_recipient(anna, browser):
     deliveries = (await anna.request("GET", "/v1/messages/m1"))["deliveries"]
     assert [(each["agent"], each["reason"]) for each in deliveries] == [("bob", "cancelled"), ("carl", None)]
     assert re.findall('name="(cancel|retry)"', await read(browser, "/messages")) == ["retry", "cancel"]
+
+
+async def test_a_withdrawn_notice_is_no_failure_and_cannot_be_sent_again(post, anna, browser):
+    services = post.app.state.services
+    notice = notice_for("bob", "A todo is waiting", "td_1")
+    await services.database.transaction(lambda tx: MessageStore(tx).send(notice))
+    await press(browser, "/messages", cancel=notice.id, recipient="bob")
+    page = await read(browser, "/messages")
+    assert "A todo is waiting" in page
+    assert "did not arrive" not in page
+    assert "Send again" not in page
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"), [(" \n", "is empty"), ("x" * 100_000, "is longer than")], ids=["blank", "long"]
+)
+async def test_a_blank_or_long_message_is_refused_with_the_reason(browser, text, reason):
+    refusal = await browser.post("/messages", data={"to": "recipient:bob", "text": text}, headers=OWN)
+    assert refusal.status_code == 400
+    assert reason in refusal.text
+    assert text.strip() in refusal.text

@@ -17,6 +17,7 @@ from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.client import Client
 from postroom.core.auth.service import Auth
+from postroom.server.pages.view import FOLDER
 from processes import serve
 from server.pages.support import OWN, press, read
 
@@ -103,13 +104,14 @@ async def test_buttons_do_what_they_say(post: Post, anna: Client, browser: httpx
     await press(browser, path, assign=todo["id"], agent="anna")
     assert (await anna.get(todo["id"]))["assignee"] == "anna"
     await anna.claim_next()
-    await press(browser, path, release=todo["id"])
+    [claim] = re.findall(r'name="release" value="(\d+)"', await read(browser, path))
+    await press(browser, path, release=claim)
     released = await anna.get(todo["id"])
     assert (released["state"], released["attempt"], released["note"]) == ("pending", 0, "admin took it back")
     await press(browser, path, cancel=todo["id"])
     await press(browser, path, retry=todo["id"])
     assert (await anna.get(todo["id"]))["state"] == "pending"
-    refused = await browser.post(path, data={"release": todo["id"]}, headers=OWN)
+    refused = await browser.post(path, data={"release": claim}, headers=OWN)
     assert (refused.status_code, "cannot be released" in refused.text) == (409, True)
 
 
@@ -313,7 +315,8 @@ async def test_messages_are_sent_and_sent_again(anna: Client, bob: Client, brows
     await anna.request("POST", f"/v1/messages/{sent['message']['id']}/cancel")
     assert re.findall('"><b>(.*?)</b><time>', await read(browser, "/messages")) == ["#news", "anna, bob"]
     page = await read(browser, "/messages?agent=%23news")
-    assert ("1 message, of which 1 did not arrive" in page, "<script>" in page) == (True, False)
+    assert "1 message." in page  # a cancelled one has not failed
+    assert "<script>" not in page
     await press(browser, "/messages?agent=%23news", retry=sent["message"]["id"])
     answer = await browser.post("/messages", data={"to": "recipient:bob", "text": "Hello\r\nBob"}, headers=OWN)
     assert "It waits until bob reads its messages" in await read(browser, answer.headers["location"])
@@ -368,7 +371,13 @@ async def test_a_todo_is_created_and_edited_in_a_form(browser, anna):
         answer = await browser.post("/new-todo", data=form | {"id": id, "queue": "q"}, headers=OWN)
         assert answer.headers["location"] == f"/todos/{id}"
     assert (await anna.get(id))["payload"] == "3.10"
-    assert "&lt;b&gt;Ship" in await read(browser, f"/todos/{id}/edit")
+    page = await read(browser, f"/todos/{id}/edit")
+    assert "&lt;b&gt;Ship" in page
+    [form["updated_at"]] = re.findall(r'name="updated_at" value="(\d+)"', page)
+
+    outdated = await browser.post(f"/todos/{id}/edit", data=form | {"updated_at": "1", "title": "Mine"}, headers=OWN)
+    assert "has changed since" in outdated.text
+    assert 'value="Mine"' in outdated.text
 
     refused = await browser.post(f"/todos/{id}/edit", data=form | {"format": "json", "payload": "[1, 2,]"}, headers=OWN)
     assert refused.status_code == 400
@@ -405,10 +414,10 @@ async def test_a_todo_is_approved_answered_and_followed_up(post, browser, anna):
     await anna.request("POST", f"/v1{path}/ask", {"lease_id": todo["lease_id"], "question": EVIL})
     assert "&lt;script&gt;" in await read(browser, path)
     assert "Waits for an answer" in await read(browser, "/todos")
-    await press(browser, path, answer="Blue")
+    await press(browser, path, answer="1", text="Blue")
     [todo] = await anna.claim_next()
     assert (todo["trusted"], todo["questions"][0]["answer"]) == (True, "Blue")
-    page = await browser.post(path, data={"follow_up": "Add a test"}, headers=OWN, follow_redirects=True)
+    page = await browser.post(path, data={"follow_up": id, "text": "Add a test"}, headers=OWN, follow_redirects=True)
     assert "<h1>Add a test</h1>" in page.text
 
 
@@ -453,3 +462,8 @@ async def test_every_line_of_a_long_log_can_be_reached(post, browser, anna):
         assert re.findall(r"output line \d+", "".join(pages)) == lines
     (post.settings.data / "runs" / f"{id}.log").write_text("x" * 400_000)
     assert "100,000 more characters" in await read(browser, f"/runs/{id}")
+
+
+def test_every_form_comes_from_the_macro_that_lets_it_act_once():
+    with_forms = [file.name for file in (FOLDER / "templates").iterdir() if 'method="post"' in file.read_text()]
+    assert with_forms == ["macros.html"]

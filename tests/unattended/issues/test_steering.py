@@ -1,6 +1,7 @@
 """The text boxes that start a task and steer a run."""
 
 import asyncio
+import re
 
 import pytest
 
@@ -35,6 +36,11 @@ async def submit(browser, path, text, **fields):
     for _ in range(2):
         answer = await browser.post(path, data={"text": text, "nonce": "1", **fields}, headers=OWN)
         assert answer.status_code == 303, answer.text
+
+
+async def find_question(browser, run):
+    """Return how a run's page names the question that it shows."""
+    return re.search('name="question" value="(.*?)"', await read(browser, f"/runs/{run.id}"))[1]
 
 
 async def finish(talk):
@@ -88,9 +94,49 @@ async def test_a_message_answers_an_open_question(talk, start, browser, anna):
     run = await start(FIX + agent.ask("How exact?"))
     await finish(talk)
     talk.script(FIX)
-    await submit(browser, f"/runs/{run.id}/messages", WISH)
+    await submit(browser, f"/runs/{run.id}/messages", WISH, question=await find_question(browser, run))
     assert await finish(talk) == ["Fix the cart", "Fix the cart"]
     assert (await anna.get(run.todo_id))["questions"][0]["answer"] == WISH
+
+
+@on_sqlite
+async def test_a_text_is_never_the_answer_to_a_question_that_its_author_has_not_seen(talk, start, browser, anna):
+    run = await start(FIX + agent.ask("Which currency?"))
+    await finish(talk)
+    first = await find_question(browser, run)
+    talk.script(agent.ask("May I DELETE the orders table?").lstrip("; &"))
+    await anna.answer(run.todo_id, "EUR")
+    await finish(talk)
+
+    for named in (first, ""):
+        form = {"text": "Yes, go ahead with EUR", "question": named}
+        refusal = await browser.post(f"/runs/{run.id}/messages", data=form, headers=OWN)
+        assert refusal.status_code == 409
+        assert "May I DELETE the orders table?" in refusal.text
+        assert "Yes, go ahead with EUR" in refusal.text
+    assert (await anna.get(run.todo_id))["blocked"] == "answer"
+    assert "May I DELETE the orders table?" in await read(browser, f"/runs/{run.id}")
+
+
+async def test_an_earlier_runs_page_reaches_the_retry_and_a_stop_ends_the_task(talk, start, browser, anna, hosted):
+    first = await start()
+    await browser.post(f"/runs/{first.id}", headers=OWN)
+    await wait_for_run(anna, first.todo_id)
+    (talk.data / "started").unlink()
+    await anna.retry(first.todo_id)
+    await until((talk.data / "started").exists)
+    retry, _ = await talk.state.runners.list_runs()
+
+    sent = await browser.post(f"/runs/{first.id}/messages", data={"text": WISH}, headers=OWN)
+    assert sent.headers["location"] == f"/runs/{retry.id}#steering"
+    assert "waits for the agent" in await read(browser, f"/runs/{retry.id}")
+    follow_up = await anna.follow_up(first.todo_id, "And the tax")
+    await browser.post(f"/runs/{retry.id}", headers=OWN)
+    await wait_for_run(anna, first.todo_id)
+
+    assert await finish(talk) == ["Fix the cart", "Fix the cart"]
+    assert (await anna.get(follow_up["id"]))["reason"] == "cancelled"
+    assert hosted.pulls() == []
 
 
 @on_sqlite

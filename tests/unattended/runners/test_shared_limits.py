@@ -15,6 +15,7 @@ from postroom.unattended.runners.configuration.budget import Balance
 from postroom.unattended.runners.model import Progress
 from postroom.unattended.runners.store import RunStore
 from processes import until
+from server.pages.support import OWN, read
 from unattended.runners.rig import emit, say
 from unattended.runners.support import kill_supervisor
 
@@ -51,7 +52,7 @@ async def test_runners_take_turns_by_priority_and_then_by_age(rig):
 
 
 @on_sqlite
-async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
+async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig, browser):
     rig.top_level = {"issue_budget_usd": 0.5}
     await rig.configure(WORK + say("Done"), acts_as="claude", check="test ! -e cart || test $(wc -l < cart) = 3")
     todo, run = await rig.finish()
@@ -62,6 +63,10 @@ async def test_an_issue_stops_at_its_budget_until_a_person_approves(rig):
     assert "After one run, its changes are saved, and fail the checks." in question
     assert "--max-budget-usd 0.500000" in rig.prompts[0]
     assert "--max-budget-usd 0.250000" in rig.prompts[1]
+
+    assert "Approve more spending?" in await read(browser, f"/runs/{run.id}")
+    refusal = await browser.post(f"/runs/{run.id}/messages", data={"text": "Also add a test"}, headers=OWN)
+    assert "at its budget" in refusal.text
 
     await rig.boss.request("POST", f"/v1/todos/{todo.id}/answer", {"answer": "No, stop"})
     assert "not an approval" in await question_of(rig, todo.id)

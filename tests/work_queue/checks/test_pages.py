@@ -1,8 +1,10 @@
+import re
+
 import pytest
 
 from engines import on_sqlite
 from postroom.errors import Invalid
-from server.pages.support import press, read, read_text
+from server.pages.support import OWN, press, read, read_text
 from work_queue.checks.conftest import REPORT
 
 pytestmark = on_sqlite
@@ -18,7 +20,10 @@ async def test_a_todos_page_has_the_report_and_the_diff_as_text(ann, person, bro
     for text in ("&lt;script&gt;", "+&lt;b&gt;new", "&lt;i&gt;Edited"):
         assert text in page
 
-    await press(browser, f"/todos/{todo.id}", accept=todo.id)
+    refusal = await browser.post(f"/todos/{todo.id}", data={"accept": "an-earlier-commit"}, headers=OWN)
+    assert "has proposed other work" in refusal.text
+    [commit] = re.findall('name="accept" value="(.*?)"', page)
+    await press(browser, f"/todos/{todo.id}", accept=commit)
     assert "Completed by hand, 2 warnings: admin accepted it" in await read_text(browser, f"/todos/{todo.id}")
 
 

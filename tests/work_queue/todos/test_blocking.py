@@ -143,3 +143,19 @@ async def test_a_todo_with_a_subject_is_signalled_once(post, anna):
         ids = [(await anna.create("q", title, subject="shop#7")).id for title in ("active", "behind it")]
     signalled = [changes.get_nowait().id for _ in range(changes.qsize())]
     assert [id for id in signalled if id in ids] == ids
+
+
+async def test_an_answer_can_name_its_question(post, anna, bob):
+    id = (await anna.create("q", "x"))["id"]
+    first = await bob.ask(await bob.claim(id), question="Which currency?")
+    await anna.answer(id, "EUR", question=1)
+    await bob.ask(await bob.claim(id), question="Delete the table?")
+
+    with pytest.raises(Conflict, match="now asks question 2: Delete the table"):
+        await anna.answer(first, "Yes")
+    assert (await run_command(post, "todo", "answer", id, "Yes", "--question", "1"))[0] == 1
+    repeated = await anna.answer(id, "EUR", question=1)
+    assert repeated["blocked"] == "answer"
+
+    assert (await run_command(post, "todo", "answer", id, "No", "--question", "2"))[0] == 0
+    assert [question["answer"] for question in (await anna.get(id))["questions"]] == ["EUR", "No"]

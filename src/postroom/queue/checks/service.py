@@ -188,8 +188,8 @@ class Checks:
             return "The check was withdrawn."
         return " ".join([_STILL_RUNNING, *await AgentStore(self._db).describe_checks(caller, caller.name)])
 
-    async def accept(self, caller: Caller, id: str) -> Todo:
-        """Complete a todo with its agent's last proposal, whatever the check says."""
+    async def accept(self, caller: Caller, id: str, *, commit: str | None = None) -> Todo:
+        """Complete a todo with its agent's last proposal, whatever the check says; with `commit`, only with that."""
         caller.check_admin()
         if not caller.is_person:
             raise Forbidden("only a person may overrule a check", hint="fix the failure, or call ask")
@@ -199,6 +199,8 @@ class Checks:
             raise Conflict(f"todo {todo.id} cannot be accepted: {describe_state(todo)}")
         if old is None:
             raise Conflict(f"no agent has proposed to complete todo {todo.id}", hint=f"postroom todo claim {todo.id}")
+        if commit is not None and commit != (old.commit or ""):
+            raise Conflict(f"todo {todo.id} was not completed, since {old.agent} has proposed other work meanwhile")
         objection = old.summary or "Its check had not finished"
         if old.verdict in ("checking", "unchecked") and old.clone is None:  # no checker has read the folder
             objection = _ONLY_COMMITS

@@ -16,6 +16,7 @@ from postroom.queue.todos.transitions import TodoTransaction
 
 INHERITED = ("repository", "number", "url", "sample")
 """The payload fields that say what a todo is about, and so what its follow-ups are about."""
+MAX_QUOTED_QUESTION = 300
 
 
 class Blocking:
@@ -56,19 +57,27 @@ class Blocking:
             raise Conflict(f"the text of todo {id} has changed since you read it", hint=f"postroom todo show {id}")
         return todo
 
-    async def answer(self, caller: Caller, id: str, answer: str) -> Todo:
-        """Answer the question that blocks a todo, and make the todo claimable."""
+    async def answer(self, caller: Caller, id: str, answer: str, question: int | None = None) -> Todo:
+        """Answer the question that blocks a todo, and make the todo claimable.
+
+        With the number of a `question`, refuse if the todo waits for the answer to another one.
+        """
         id = await self.todos.check_creator(caller, id)
 
         async def resume(tx: Transaction) -> list[Row]:
-            if changed := await tx.run("blocking.resume", id=id):
+            if changed := await tx.run("blocking.resume", id=id, question=question):
                 await tx.run("blocking.answer", id=id, name=caller.name, answer=answer)
             return changed
 
         def is_repeated(todo: Todo) -> bool:
-            return bool(todo.questions) and todo.questions[-1].answer == answer
+            meant = todo.questions[question - 1 : question] if question else todo.questions[-1:]
+            return any(asked.answer == answer for asked in meant)
 
         changed = bool(await self.transitions.apply(resume))
+        if question and not changed:
+            todo = await self.todos.get(caller, id)
+            if todo.blocked == "answer" and not is_repeated(todo):
+                raise refuse_unseen_question(todo)
         return await self.todos.after_change(caller, id, changed, "be answered", is_repeated)
 
     async def unblock(self, caller: Caller, id: str) -> Todo:
@@ -90,6 +99,16 @@ class Blocking:
         creator = replace(caller, repository=todo.repository)
         [created] = await self.todos.create(creator, [new], source=todo.source)
         return created.todo
+
+
+def refuse_unseen_question(todo: Todo) -> Conflict:
+    """Return the error for a text that was not written as the answer to a todo's open question."""
+    question = todo.questions[-1]
+    text = printable(" ".join(question.question.split()))
+    if len(text) > MAX_QUOTED_QUESTION:
+        text = text[:MAX_QUOTED_QUESTION] + " …"
+    message = f"your text was not used, since {question.asked_by} now asks question {len(todo.questions)}: {text}"
+    return Conflict(message, hint=f"postroom todo show {todo.id}")
 
 
 def follow_up_of(todo: Todo, text: str, *, kind: str = "follow-up", idempotency_key: str | None = None) -> NewTodo:

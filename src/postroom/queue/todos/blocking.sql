@@ -121,8 +121,10 @@ from {rows: id text, lease_id text, note text}
 join todos on todos.id = rows.id;
 
 -- name: resume
+-- Questions are numbered from 1, and the open one is the last.
 update todos set blocked = null, available_at = null, updated_at = {now}
 where id = :id and blocked = 'answer'
+  and (cast(:question as integer) is null or :question = (select count(*) from questions where todo_id = :id))
 returning id, queue;
 
 -- name: answer

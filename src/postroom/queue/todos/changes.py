@@ -77,9 +77,9 @@ class TodoChanges:
         changed = await self.tx.run("todos.rewrite", id=todo.id, lease_id=todo.lease_id, payload=payload)
         return await self._report(changed, is_transition=False)
 
-    async def answer(self, id: str, answer: str, *, by: str) -> bool:
-        """Answer the question that blocks a todo."""
-        if changed := await self.tx.run("blocking.resume", id=id):
+    async def answer(self, id: str, answer: str, *, by: str, question: int | None = None) -> bool:
+        """Answer the question that blocks a todo; with `question`, only if it has that number."""
+        if changed := await self.tx.run("blocking.resume", id=id, question=question):
             await self.tx.run("blocking.answer", id=id, name=by, answer=answer)
         return await self._report(changed)
 

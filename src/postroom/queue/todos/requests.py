@@ -36,6 +36,7 @@ _NO_VALUES: tuple[Any, ...] = tuple(None for column in fields(Todo) if column.de
 MAX_PREDECESSORS = 1000
 TESTS = "Test names by requirement number. Or 'none: REASON', or 'unchanged: NAME' for behavior to keep."
 Subject = Annotated[Key, Field(description="What the work is about. Todos of one subject run one at a time, in order.")]
+QuestionNumber = Annotated[int, Field(ge=1, le=1_000_000, description="Its place in `questions`, from 1.")]
 Text = Annotated[
     str, StringConstraints(strip_whitespace=True, min_length=1, max_length=MAX_NOTE), BeforeValidator(clean)
 ]

@@ -14,7 +14,7 @@ from postroom.errors import Contended, Invalid, PostroomError
 from postroom.queue.todos import requests, scope
 from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.model import Claimed, Created, Page, Todo
-from postroom.queue.todos.requests import Ending, Lease, LeaseId, LeaseSeconds, NewTodo, Outcome
+from postroom.queue.todos.requests import Ending, Lease, LeaseId, LeaseSeconds, NewTodo, Outcome, QuestionNumber
 from postroom.queue.todos.service import Todos
 
 operation = Operations("todos")
@@ -167,9 +167,11 @@ async def ask(id: Id, lease_id: LeaseId, question: Text, service: Todos, caller:
 
 
 @operation("POST /v1/todos/{id}/answer")
-async def answer(id: Id, answer: Text, service: Blocking, caller: Caller) -> Todo:
-    """Answer the question that blocks a todo. For its creator and admins."""
-    return await service.answer(caller, id, answer)
+async def answer(
+    id: Id, answer: Text, service: Blocking, caller: Caller, question: QuestionNumber | None = None
+) -> Todo:
+    """Answer the question that blocks a todo. With `question`, it must have that number. For its creator and admins."""
+    return await service.answer(caller, id, answer, question)
 
 
 @operation("POST /v1/todos/{id}/approve")

@@ -281,10 +281,15 @@ class Todos:
         changed = await self.store.change("dismiss", id, note=f"dismissed by {caller.name}")
         return await self.after_change(caller, id, changed, "be dismissed", lambda todo: todo.reason == "cancelled")
 
-    async def take_back(self, caller: Caller, id: str) -> Todo:
-        """Release a todo in the place of its owner, who learns so from a notice, or at the next heartbeat."""
+    async def take_back(self, caller: Caller, id: str, *, claimed_at: int | None = None) -> Todo:
+        """Release a todo in the place of its owner, who learns so from a notice, or at the next heartbeat.
+
+        With `claimed_at`, refuse if the todo has been claimed again since.
+        """
         id = await self.check_creator(caller, id)
         [todo] = await self.reader.get(id, caller.name)
+        if todo.state == "claimed" and claimed_at not in (None, todo.claimed_at):
+            raise Conflict(f"todo {id} was not released, since {todo.owner} has claimed it anew")
         lease_id = (todo.state == "claimed" and todo.lease_id) or ""
         outcome = TakenBack(id=id, lease_id=lease_id, outcome="released", note=f"{caller.name} took it back")
         [refusal] = await self.leases.finish(caller, [outcome])
@@ -295,14 +300,17 @@ class Todos:
         id = await self.check_creator(caller, id)
         return await self.after_change(caller, id, await self.store.change("assign", id, agent=agent), "be assigned")
 
-    async def update(self, caller: Caller, id: str, changes: Changes) -> Todo:
-        """Update a pending todo. If it has requirements, they follow the checklist in its payload."""
+    async def update(self, caller: Caller, id: str, changes: Changes, *, updated_at: int | None = None) -> Todo:
+        """Update a pending todo. If it has requirements, they follow the checklist in its payload.
+
+        With `updated_at`, refuse if the todo has changed since.
+        """
         id = await self.check_creator(caller, id)
 
         async def update(tx: Transaction) -> bool:
             store = TodoStore(tx)
             todos = await store.load([id]) if changes.payload is not None else []
-            if not await store.update(id, changes):
+            if not await store.update(id, changes, updated_at=updated_at):
                 return False
             for todo in todos:
                 if todo.requirements and not await tx.run("todos.is_step", id=id):  # those belong to the plan
@@ -310,7 +318,10 @@ class Todos:
                     await store.set_requirements(id, old=todo.requirements, new=new)
             return True
 
-        return await self.after_change(caller, id, await self.db.transaction(update), "be updated")
+        changed = await self.db.transaction(update)
+        if not changed and updated_at is not None and (await self.get(caller, id)).state == "pending":
+            raise Conflict(f"todo {id} has changed since you opened this form; save again to replace its content")
+        return await self.after_change(caller, id, changed, "be updated")
 
     async def get(self, caller: Caller, id: str) -> Todo:
         """Return a todo with the attempts that did not finish it. Six characters of its id are enough."""

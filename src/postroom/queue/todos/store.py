@@ -318,10 +318,10 @@ class TodoStore:
         """Run the statement of a verb such as `retry`, and return whether the todo's state allowed it."""
         return bool(await self.db.run(f"todos.{verb}", id=id, **values))
 
-    async def update(self, id: str, changes: Changes) -> bool:
-        """Update a pending todo."""
+    async def update(self, id: str, changes: Changes, *, updated_at: int | None = None) -> bool:
+        """Update a pending todo; with `updated_at`, only if that is the time of its last change."""
         values = {**vars(changes), "payload": None if changes.payload is None else _json(changes.payload)}
-        return bool(await self.db.run("todos.update", id=id, **values))
+        return bool(await self.db.run("todos.update", id=id, updated_at=updated_at, **values))
 
     async def set_requirements(self, id: str, *, old: Sequence[Requirement], new: Sequence[Requirement]) -> bool:
         """Replace the requirements of a todo that is not done, unless somebody else just has."""

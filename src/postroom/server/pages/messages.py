@@ -9,8 +9,8 @@ from fastapi.responses import Response
 
 from postroom.core.text import clean
 from postroom.mail.identity.model import AgentView
-from postroom.mail.messages.model import Delivery, NewMessage, Receipt
-from postroom.server.pages.view import Form, Visit, duration, plural, router
+from postroom.mail.messages.model import MAX_BODY, Delivery, NewMessage, Receipt
+from postroom.server.pages.view import Form, Visit, duration, plural, read_text, router
 
 MOST = 500
 """Messages per page, in a conversation and behind the list of conversations."""
@@ -30,12 +30,12 @@ class Conversation(NamedTuple):
     @property
     def state(self) -> str:
         """How far the last message has come, or that one has failed."""
-        return "failed" if self.failed else next((each.shown for each in self.receipts[0].deliveries), "queued")
+        return "failed" if self.failed else next(map(_state_of, self.receipts[0].deliveries), "queued")
 
     @property
     def failed(self) -> int:
         """How many messages did not arrive everywhere."""
-        return sum(any(each.shown == "failed" for each in receipt.deliveries) for receipt in self.receipts)
+        return sum("failed" in map(_state_of, receipt.deliveries) for receipt in self.receipts)
 
 
 @router.get("/messages")
@@ -55,12 +55,15 @@ async def show_messages(view: Visit, agent: str = "", cursor: Cursor = None, lis
     elif not people and conversations:
         people = conversations[0].people
     page = await read(name=people[0], peer=people[-1], cursor=cursor) if people else listed
+    pair = f"{people[0]},{people[-1]}" if people else None
     return await view.show(
         "messages.html",
         "Messages",
         conversations=conversations,
         current=Conversation(tuple(sorted({*people})), page.messages),
-        pair=f"{people[0]},{people[-1]}" if people else None,
+        pair=pair,
+        live_url=view.link(agent=pair),  # the latest conversation may be another one by then
+        state_of=_state_of,
         cursors={"cursor": (cursor, page.next_cursor), "list_cursor": (list_cursor, listed.next_cursor)},
         agents=agents,
         me=view.caller.name,
@@ -77,7 +80,8 @@ async def change_messages(view: Visit, form: Form) -> Response:
             await change(view.caller, form[action], form.get("recipient"))
             return view.reload()
     kind, _, name = form["to"].partition(":")
-    new = {kind: name, "body": form["text"], "priority": form.get("priority", "normal")}
+    new = {kind: name, "body": read_text(form, MAX_BODY), "priority": form.get("priority", "normal")}
+    new["id"] = f"msg_{view.submission_key}"
     await view.services.messages.send(view.caller, NewMessage.model_validate(new))
     return view.reload(agent=name if kind == "channel" else f"{name},{view.caller.name}")
 
@@ -90,6 +94,11 @@ def _group(receipts: list[Receipt]) -> list[Conversation]:
         people = {message.sender, *(delivery.agent for delivery in receipt.deliveries)}
         found[(message.channel,) if message.channel else tuple(sorted(people))].append(receipt)
     return [Conversation(*each) for each in found.items()]
+
+
+def _state_of(delivery: Delivery) -> str:
+    """A message that was withdrawn is stored as failed, but is no failure."""
+    return "cancelled" if delivery.reason == "cancelled" else delivery.shown
 
 
 def _explain(delivery: Delivery, receipt: Receipt, agent: AgentView | None) -> str:

@@ -15,6 +15,7 @@ from postroom.programs import Usage
 from postroom.server.pages.diff import read_changes
 from postroom.server.pages.view import HEADERS, Form, View, Visit, router
 from postroom.unattended.issues.results import opinions_of, summary_of
+from postroom.unattended.runners.active.steering import name_question
 from postroom.unattended.runners.model import Run, RunnerView
 from postroom.unattended.runners.status.logs import LogChunk, readable
 
@@ -98,11 +99,19 @@ async def show_transcript(view: Visit, id: Id, offset: Offset = None, before: Of
 
 
 @router.get("/runs/{id}/diff")
-async def show_diff(view: Visit, id: Id) -> Response:
-    """Show the changes against the base. The page is not live, because each diff scans the whole workspace."""
+async def show_diff(view: Visit, id: Id, keep: str = "") -> Response:
+    """Show the changes against the base.
+
+    Each diff scans the whole workspace, so a live update names the one that it will `keep`, and gets a new one only
+    when the run has ended.
+    """
     run = await view.services.runners.get_visible(view.caller, id)
-    changes = await asyncio.to_thread(read_changes, run, await view.services.runners.redactor(run))
-    return await _show(view, run, "diff", changes=changes, limit=MAX_SHOWN_BYTES, still=True)
+    stage = "final" if run.ended_at else "interim"
+    changes = None
+    if keep != stage:
+        changes = await asyncio.to_thread(read_changes, run, await view.services.runners.redactor(run))
+    live_url = view.link(keep=stage)
+    return await _show(view, run, "diff", changes=changes, limit=MAX_SHOWN_BYTES, stage=stage, live_url=live_url)
 
 
 @router.get("/runs/{id}/check")
@@ -130,7 +139,7 @@ async def show_screenshot(view: Visit, id: Id, name: Id) -> Response:
 
 
 @router.post("/runs/{id}")
-async def stop(view: Visit, id: Id) -> Response:
+async def stop(view: Visit, id: Id, form: Form) -> Response:
     """Stop a run."""
     await view.services.runners.stop(view.caller, id)
     return view.reload()
@@ -156,4 +165,7 @@ async def _show(view: View, run: Run, tab: str, **values: Any) -> Response:
         values["evidence"] = [*run.evidence, *opinions_of(todo, run)]
     values["is_plan"] = await view.services.runners.gates.has_written_plan(run)
     values["messages"] = await view.services.runners.steering.list_messages(run)
+    asking = None if view.caller.is_reader else await view.services.runners.steering.find_asking(view.caller, run)
+    values["question"] = asking and asking.questions[-1]
+    values["question_name"] = name_question(asking) if asking else ""
     return await view.show(f"run-{tab}.html", f"Run: {run.title}", run=run, tab=tab, pull=pull, **values)

@@ -26,5 +26,7 @@ async def steer_run(view: Visit, id: Id, form: Form) -> Response:
     """Send a message about a run, whose page then shows what became of it."""
     runners = view.services.runners
     run = await runners.get(id)
-    await runners.steering.send(view.caller, run, read_text(form, MAX_NOTE), key=view.submission_key)
-    return RedirectResponse(f"/runs/{run.id}#steering", 303, HEADERS)
+    text = read_text(form, MAX_NOTE)
+    question = form.get("question", "")
+    run_id = await runners.steering.send(view.caller, run, text, key=view.submission_key, question=question)
+    return RedirectResponse(f"/runs/{run_id}#steering", 303, HEADERS)

@@ -48,6 +48,7 @@ async def show_edit(view: Visit, id: Id) -> Response:
     """Show the form with a todo's content."""
     todo = await view.services.todos.get(view.caller, id)
     form = {"title": todo.title, "priority": str(todo.priority), "assignee": todo.assignee or ""}
+    form["updated_at"] = str(todo.updated_at)
     payload = json.loads(todo.payload or "null")
     if isinstance(payload, str) and printable(payload) == payload:
         form["payload"] = payload
@@ -65,8 +66,10 @@ async def update(view: Visit, id: Id, form: Form) -> Response:
         changes = Changes.model_validate((await asyncio.to_thread(_read, form)) | {"assignee": form["assignee"]})
         if changes.payload is None and todo.payload not in (None, "null"):
             changes.payload = ""  # None would keep the old payload
-        await view.services.todos.update(view.caller, todo.id, changes)
-    except (ValidationError, Invalid, Conflict, TooLarge) as error:
+        await view.services.todos.update(view.caller, todo.id, changes, updated_at=int(form["updated_at"]))
+    except Conflict as error:
+        return await _show(view, "Edit todo", form | {"updated_at": str(todo.updated_at)}, error)
+    except (ValidationError, Invalid, TooLarge) as error:
         return await _show(view, "Edit todo", form, error)
     return RedirectResponse(f"/todos/{todo.id}", 303, HEADERS)
 

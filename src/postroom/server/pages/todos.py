@@ -10,22 +10,22 @@ from pydantic import TypeAdapter
 from pydantic_core import from_json
 
 from postroom.checking.verify.reporting.summary import Summary
-from postroom.core.fields import Id
+from postroom.core.fields import MAX_NOTE, Id
 from postroom.errors import PostroomError
 from postroom.git.patches import Diff
 from postroom.queue.todos.model import Todo
-from postroom.queue.todos.requests import Search, Text
+from postroom.queue.todos.requests import QuestionNumber, Search
 from postroom.server.checker_routes import WorkReport
 from postroom.server.monitoring.model import Status
 from postroom.server.pages.diff import Changes, parse_diff
 from postroom.server.pages.timeline import describe, draw_strip, fold
-from postroom.server.pages.view import HEADERS, Form, Visit, router
+from postroom.server.pages.view import HEADERS, Form, Visit, read_text, router
 from postroom.unattended.issues.model import FEEDBACK, REVIEW, WorkRequest
 from postroom.unattended.issues.results import opinions_of
 from postroom.unattended.issues.store import IssueStore
 
 STATES = ("waiting", "running", "failed", "dead", "done")
-TEXT = TypeAdapter(Text)
+QUESTION_NUMBER = TypeAdapter(QuestionNumber)
 DEPENDENTS = 20
 MAX_SHOWN_JSON = 64 * 1024
 """A longer payload is shown as its beginning."""
@@ -111,18 +111,21 @@ async def change(view: Visit, id: Id, form: Form) -> Response:
     match form:
         case {"assign": _, "agent": agent}:
             await todos.assign(view.caller, id, agent)
-        case {"release": _}:
-            await todos.take_back(view.caller, id)
+        case {"release": claimed_at}:
+            await todos.take_back(view.caller, id, claimed_at=int(claimed_at))
         case {"retry": _}:
             await todos.retry(view.caller, id)
-        case {"accept": _}:
-            await view.services.checks.accept(view.caller, id)
+        case {"accept": commit}:
+            await view.services.checks.accept(view.caller, id, commit=commit)
         case {"approve": event_id}:
             await view.services.blocking.approve(view.caller, id, event_id or None)
-        case {"answer": text}:
-            await view.services.blocking.answer(view.caller, id, TEXT.validate_python(text))
-        case {"follow_up": text}:
-            new = await view.services.blocking.follow_up(view.caller, id, TEXT.validate_python(text))
+        case {"answer": number}:
+            question = QUESTION_NUMBER.validate_python(int(number))
+            await view.services.blocking.answer(view.caller, id, read_text(form, MAX_NOTE), question)
+        case {"follow_up": _}:
+            new = await view.services.blocking.follow_up(
+                view.caller, id, read_text(form, MAX_NOTE), view.submission_key
+            )
             return RedirectResponse(f"/todos/{new.id}", 303, HEADERS)
         case {"unblock": _}:
             await view.services.blocking.unblock(view.caller, id)

@@ -207,6 +207,13 @@ async def _identify(request: Request) -> Caller:
     return caller
 
 
+async def find_signed_in(request: Request) -> Caller | None:
+    """Return as whom the browser is signed in, if it is."""
+    with suppress(Unauthenticated):
+        return await services_of(request).find(Auth).identify_session(request.cookies.get(_cookie(request), ""))
+    return None
+
+
 async def _open(request: Request) -> View:
     return View(request, await _identify(request))
 
@@ -219,7 +226,7 @@ async def _check_origin(request: Request) -> None:
 
 
 @asynccontextmanager
-async def receive_form(request: Request, *, needs_session: bool) -> AsyncIterator[dict[str, str]]:
+async def _receive_form(request: Request, *, needs_session: bool) -> AsyncIterator[dict[str, str]]:
     """Give the fields of a form, unless it has been accepted before."""
     try:
         form = await read_form(request)
@@ -238,7 +245,12 @@ async def receive_form(request: Request, *, needs_session: bool) -> AsyncIterato
 
 
 async def _read_form(request: Request) -> AsyncIterator[dict[str, str]]:
-    async with receive_form(request, needs_session=True) as form:
+    async with _receive_form(request, needs_session=True) as form:
+        yield form
+
+
+async def _read_public_form(request: Request) -> AsyncIterator[dict[str, str]]:
+    async with _receive_form(request, needs_session=False) as form:
         yield form
 
 
@@ -256,6 +268,8 @@ Visit = Annotated[View, Depends(_open)]
 """What the route of a page gets."""
 Form = Annotated[dict[str, str], Depends(_read_form)]
 """What was filled in, and the name and value of the button that was pressed."""
+PublicForm = Annotated[dict[str, str], Depends(_read_public_form)]
+"""The same, from a browser that need not be signed in."""
 
 router = APIRouter(route_class=PageRoute, include_in_schema=False, dependencies=[Depends(_check_origin)])
 """Has the routes of all pages."""
@@ -265,6 +279,14 @@ router = APIRouter(route_class=PageRoute, include_in_schema=False, dependencies=
 async def sign_in(request: Request, code: str) -> Response:
     """Sign in the browser that opens a link for the first time."""
     return start_session(request, await services_of(request).find(Auth).sign_in(code))
+
+
+@router.post("/sign-out")
+async def sign_out(request: Request) -> Response:
+    """Take its cookie from a browser. The token, and its other browsers, stay valid."""
+    answer = RedirectResponse("/", 303, HEADERS)
+    answer.delete_cookie(_cookie(request))
+    return answer
 
 
 def start_session(request: Request, session: str) -> Response:

@@ -110,8 +110,9 @@ class Follower:
             if step["blocked"] == "approval":
                 self._say_once(f"A step waits for your approval: postroom todo show {step['id']}")
             elif step["blocked"] == "answer":
-                question = call("GET", f"/v1/todos/{step['id']}")["questions"][-1]["question"]
-                self._say_once(f"A step asks: {question}\nTo answer: postroom todo answer {step['id']} TEXT")
+                questions = call("GET", f"/v1/todos/{step['id']}")["questions"]
+                command = f"postroom todo answer {step['id']} --question {len(questions)} TEXT"
+                self._say_once(f"A step asks: {questions[-1]['question']}\nTo answer: {command}")
         self._say_once(f"Waiting for the plan: {plan['counts'].get('done', 0)} of {len(plan['steps'])} steps are done.")
 
     def _publish(self, plan: dict[str, Any], *, has_pull: bool) -> str:

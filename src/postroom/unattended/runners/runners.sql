@@ -61,7 +61,8 @@ where id = :id;
 
 -- name: stop
 update runs set stopped_by = coalesce(stopped_by, :name)
-where id = :id and ended_at is null;
+where id = :id and ended_at is null
+returning id;
 
 -- name: forget
 -- A run without a job file, say after a restored backup, lasts as long as its claim: it may be on another machine.

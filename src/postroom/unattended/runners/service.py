@@ -249,10 +249,14 @@ class Runners:
         return run
 
     async def stop(self, caller: Caller, id: str) -> Run:
-        """Have the supervisor end the run's processes and save its work. The todo is then cancelled."""
+        """Have the supervisor end the run's processes and save its work. The todo is then cancelled.
+
+        Follow-ups that wait for it are cancelled at once.
+        """
         caller.check_admin()
-        id = (await self.get(id)).id
-        await self.db.run("runners.stop", id=id, name=caller.name)
+        run = await self.get(id)
+        id = run.id
+        await self.steering.stop(caller, run)
         run = await self.get(id)
         if not run.stopped_by:
             raise Conflict(f"run {id} has already ended")

@@ -112,6 +112,12 @@ if (live) {
   poll();
 }
 
+// A log that still grows opens at its end, unless the address or the browser's history names another place.
+if (one('[data-poll]') && !location.hash && performance.getEntriesByType('navigation')[0]?.type === 'navigate') {
+  const end = one('[data-follow]')?.getBoundingClientRect().bottom;
+  if (end > innerHeight) scrollBy(0, end - innerHeight + 48);
+}
+
 // A graph that is wider than the page starts at its middle, where its first steps are.
 all('.graph').forEach(graph => { graph.scrollLeft = (graph.scrollWidth - graph.clientWidth) / 2; });
 

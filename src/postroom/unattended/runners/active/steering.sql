@@ -1,8 +1,19 @@
 -- See todos.sql for the marks in braces.
 
--- name: lock_run
-select ended_at is null and stopped_by is null from runs where id = :id
+-- name: lock_working_run
+-- This run, or the one that has continued its work.
+select id, agent from runs
+where ended_at is null and stopped_by is null and (id = :id or (subject = :subject and not is_review))
 {for update};
+
+-- name: asking_todo
+select id from todos where id = :todo_id and blocked = 'answer'
+union all
+select id from todos where subject = :subject and blocked = 'answer';
+
+-- name: waiting_follow_ups
+select id from todos
+where subject = :subject and kind = 'follow-up' and state = 'pending';
 
 -- name: add
 insert into steering (id, run_id, author, body, state, created_at)
