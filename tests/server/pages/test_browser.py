@@ -95,14 +95,14 @@ async def test_news_appear_and_disturb_nobody(page: Page, company: tuple[Browser
     text = page.get_by_placeholder("Write a message")
     await text.fill("Half a sen")
     await page.get_by_label("To").select_option("erin")
-    at = await page.evaluate("scrollY")
-    assert at > 0
+    assert await page.evaluate("scrollY") > 0
+    place = await text.bounding_box()
     await company[1].request("POST", "/v1/messages", {"sender": "bob", "recipient": "ann", "body": "Are you back?"})
     await expect(page.locator(".mail").get_by_text("Are you back?")).to_be_attached()
     await page.keyboard.type("tence")
     await expect(text).to_have_value("Half a sentence")
     await expect(page.get_by_label("To")).to_have_value("recipient:erin")
-    assert await page.evaluate("scrollY") == at
+    assert await text.bounding_box() == pytest.approx(place, abs=1)
 
 
 async def test_pages_work_without_javascript(chromium: Browser, company: tuple[BrowserContext, Client]) -> None:

@@ -74,8 +74,8 @@ const refresh = async () => {
   // A reader who has scrolled to the end of a [data-follow] stays at its end.
   const followed = one('[data-follow]'), end = () => followed?.getBoundingClientRect().bottom;
   const isAtEnd = scrollY > 0 && end() > 0 && end() <= innerHeight;
-  // The box below a growing log stays in its place while somebody writes in it.
-  const box = one('#steering form:focus-within'), boxTop = box?.getBoundingClientRect().top;
+  // A form stays in its place on the screen while somebody writes in it, whatever grows above it.
+  const box = one('form:focus-within'), boxTop = box?.getBoundingClientRect().top;
   all('[data-live]').forEach(part => update(part, one('#' + part.id, fresh)));
   if (box && boxTop < innerHeight) scrollBy(0, box.getBoundingClientRect().top - boxTop);
   else if (isAtEnd && end() > innerHeight) scrollBy(0, end() - innerHeight + 48);
