@@ -51,6 +51,7 @@ from postroom.server.lazy_tools import LazyTools
 from postroom.server.monitoring.metrics import MeasureRequests
 from postroom.server.pages import view
 from postroom.server.pages.submissions import Submissions
+from postroom.server.pages.time_zone import UseBrowserZone
 from postroom.server.reader_responses import RedactForReaders
 from postroom.server.services import Services
 from postroom.sources.settings_file import load_settings_file
@@ -98,6 +99,7 @@ def create_app(settings: Settings, collaborators: Collaborators | None = None) -
     # FastAPI's own pages of documentation load scripts from other servers.
     app = FastAPI(title="Postroom", version=VERSION, openapi_url=None)
     app.router.lifespan_context = lifespan  # as an argument, it would make FastAPI analyse every route at the start
+    app.add_middleware(UseBrowserZone)
     app.add_middleware(RedactForReaders)
     app.add_middleware(http.LocalOnly, hooks_port=settings.hooks_port, refuse=view.refuse, pages_url=settings.pages_url)
     app.add_middleware(MeasureRequests)

@@ -129,10 +129,16 @@ def _respell(fields: list[str]) -> list[str]:
     return [*time, *("*" if each == "?" else each for each in (day, month, weekday))]
 
 
+def find_zone(name: str) -> ZoneInfo | None:
+    """Return the time zone with this IANA name, in any case."""
+    key = _zone_names().get(name.lower())
+    return ZoneInfo(key) if key else None
+
+
 def _read_zone(name: str) -> ZoneInfo:
     zones, typed = _zone_names(), name.strip().replace(" ", "_").lower()
-    if typed in zones:
-        return ZoneInfo(zones[typed])
+    if zone := find_zone(typed):
+        return zone
     places = [each for each in zones if "/" in each]  # similar abbreviations, such as CEST and EST, are hours apart
     near = [each for each in places if each.endswith(f"/{typed}")] or get_close_matches(typed, places, 1, 0.8)
     advice = f"did you mean {zones[near[0]]!r}?" if near else "use a name such as Europe/Berlin"

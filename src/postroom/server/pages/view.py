@@ -9,7 +9,6 @@ import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
-from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import Annotated, Any
@@ -27,7 +26,6 @@ from postroom.core.auth import readers
 from postroom.core.auth.model import Caller
 from postroom.core.auth.service import SESSION_S, Auth
 from postroom.core.db.tasks import wait_until_set
-from postroom.core.fields import to_datetime
 from postroom.core.http import http
 from postroom.core.http.body import read_form
 from postroom.core.http.services import services_of
@@ -39,6 +37,7 @@ from postroom.server.monitoring.model import Status
 from postroom.server.pages import markdown
 from postroom.server.pages.submissions import PageRoute, key_of
 from postroom.server.pages.task_runners import TaskRunner, list_task_runners
+from postroom.server.pages.time_zone import local_time
 from postroom.server.services import Services
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls
@@ -67,9 +66,12 @@ def duration(milliseconds: float, exact: bool = False) -> str:
 
 
 def clock(milliseconds: int, form: str = "") -> str:
-    """Return a local time of day, with the date if that is not today's."""
-    local = to_datetime(milliseconds).astimezone()
-    return f"{local:{form or ('%H:%M' if local.date() == datetime.now().date() else '%d %b %H:%M')}}"
+    """Return a time in the reader's zone, with its date and its year if they are not today's."""
+    local = local_time(milliseconds)
+    today = local_time(1000 * time.time()).date()
+    if form or local.date() == today:
+        return local.strftime(form or "%H:%M")
+    return local.strftime("%d %b %H:%M" if local.year == today.year else "%d %b %Y %H:%M")
 
 
 def plural(number: int, what: str) -> str:
@@ -122,7 +124,7 @@ templates.globals |= {"nonce": partial(secrets.token_hex, 16), "element_id": ele
 
 def draw(template: str, values: dict[str, Any], code: int = 200) -> Response:
     """Return a page, with headers that let it load nothing from elsewhere."""
-    now = datetime.now().astimezone()
+    now = local_time(1000 * time.time())
     return HTMLResponse(templates.get_template(template).render(now=now, **values), code, HEADERS)
 
 

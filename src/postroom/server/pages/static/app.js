@@ -139,3 +139,6 @@ document.addEventListener('keydown', event => {
   else if (event.key === '/') { event.preventDefault(); (one('[type=search]') ?? pageLink('t'))?.focus(); }
   before = event.key;
 });
+
+// The server writes all times in the zone that this cookie names. The first page gets them with its first live update.
+document.cookie = `postroom-zone=${Intl.DateTimeFormat().resolvedOptions().timeZone}; path=/; max-age=31536000; samesite=lax`;
