@@ -1,5 +1,6 @@
 """Schedules as clients send and read them."""
 
+import hashlib
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Annotated, Any, Literal
@@ -34,6 +35,11 @@ class Definition(Content):
     def timing(self) -> Cron | Interval:
         """Raises Invalid."""
         return read_timing(cron=self.cron, timezone=self.timezone, every_s=self.every_s)
+
+    @property
+    def version(self) -> str:
+        """Differs whenever a field does."""
+        return hashlib.sha256(self.model_dump_json().encode()).hexdigest()[:16]
 
     def make_todo(self, *, key: str, follows: str | None, subject: str | None = None) -> NewTodo:
         """Return the todo of one run. The schedule's own subject comes before `subject`."""

@@ -16,6 +16,8 @@ from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
 
 NEXT_RUNS = 3
+ABSENT = "absent"
+"""The version of a schedule that does not exist."""
 
 
 class Schedules:
@@ -25,9 +27,10 @@ class Schedules:
         self.todos = todos
         self.store = ScheduleStore(todos.db)
 
-    async def set(self, caller: Caller, name: str, definition: Definition) -> Schedule:
+    async def set(self, caller: Caller, name: str, definition: Definition, *, replaces: str | None = None) -> Schedule:
         """Create or replace a schedule. Unless its timing changes, the next run stays; a pause stays too.
 
+        With `replaces`, this is refused unless that is the stored definition's version.
         Raise Conflict if the name is that of another queue's schedule, which the caller hardly means to delete.
         """
         timing = definition.timing
@@ -43,6 +46,8 @@ class Schedules:
             if not (found := await store.lock("lock", name=name)) or not _owns(caller, found[0]):
                 raise Conflict(f"the name {name} is taken by another token's schedule", field="name")
             [stored] = found
+            if replaces is not None:
+                _check_version(name, ABSENT if is_new else stored.definition.version, expected=replaces)
             if stored.definition.queue != definition.queue:
                 problem = f"{name} is the name of a schedule of the queue {stored.definition.queue}"
                 raise Conflict(problem, field="name", hint=f"choose another, or first: postroom schedule remove {name}")
@@ -62,6 +67,10 @@ class Schedules:
     async def get(self, caller: Caller, name: str) -> Schedule:
         """Return a schedule with its payload."""
         return _show(_visible(caller, name, await self.store.load([name])))
+
+    async def get_definition(self, caller: Caller, name: str) -> Definition:
+        """Return what a schedule was last set to."""
+        return _visible(caller, name, await self.store.load([name])).definition
 
     async def find(self, caller: Caller, wanted: ScheduleFilter) -> SchedulePage:
         """List schedules by name."""
@@ -134,6 +143,16 @@ class Schedules:
 
 def _owns(caller: Caller, stored: Stored) -> bool:
     return caller.role == "admin" or caller.token == stored.token
+
+
+def _check_version(name: str, version: str, *, expected: str) -> None:
+    if version == expected:
+        return
+    if expected == ABSENT:
+        raise Conflict(f"there is already a schedule {name}; edit that one, or choose another name", field="name")
+    if version == ABSENT:
+        raise NotFound(f"the schedule {name} was removed after you opened it")
+    raise Conflict(f"the schedule {name} was changed after you opened it")
 
 
 def _visible(caller: Caller, name: str, found: list[Stored]) -> Stored:
