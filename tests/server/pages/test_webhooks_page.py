@@ -23,6 +23,17 @@ async def test_replay_applies_the_current_rules_once(post, anna, browser):
     assert re.search(f"Replayed “The cart is empty.*/todos/{todo['id']}", page.text)
 
 
+async def test_an_event_has_its_title_and_a_replay_asks_first(post, anna, browser):
+    await configure(post, SOURCE + "rule = [{ drop = true }]")
+    await anna.request("POST", "/v1/sources/github/sample")
+    await configure(post, SOURCE)
+    await anna.request("POST", "/v1/sources/github/sample")
+    accepted, dropped = re.findall(r'<tr id="ev_.*?</tr>', await read(browser, "/webhooks"), re.DOTALL)
+    assert "<td>The cart is empty" in dropped
+    assert re.search('<details.*that starts work.*name="replay"', dropped, re.DOTALL)
+    assert re.search('<details.*its work is done again.*name="replay"', accepted, re.DOTALL)
+
+
 async def test_paging_reaches_every_event_and_refusal(post, anna, browser):
     await configure(post, SOURCE)
     for number in range(20):
