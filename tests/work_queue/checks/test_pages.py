@@ -27,6 +27,37 @@ async def test_a_todos_page_has_the_report_and_the_diff_as_text(ann, person, bro
     assert "Completed by hand, 2 warnings: admin accepted it" in await read_text(browser, f"/todos/{todo.id}")
 
 
+@pytest.mark.parametrize(
+    ("is_whole_plan", "scope"), [(True, "since the plan began"), (False, "by the last step alone")]
+)
+async def test_a_plans_page_has_the_task_the_diff_and_the_pull_request(ann, person, browser, is_whole_plan, scope):
+    steps = [{"title": "A"}, {"title": "B", "after": "A"}]
+    new = {"title": "P", "queue": "inbox", "steps": steps, "task": "Keep <u>it</u>", "requirements": ["Cards work"]}
+    plan = await person.request("POST", "/v1/plans", new)
+    first, last = (step["id"] for step in plan["steps"])
+    await ann.finish(first, report=REPORT | {"diff": DIFF.replace("cart.py", "first.py")})
+    await ann.finish(last, report=REPORT | {"diff": DIFF, "is_diff_cut": True}, is_whole_plan=is_whole_plan)
+    path = f"/plans/{plan['id']}"
+    page = await read_text(browser, path)
+    for text in ("Keep <u>it</u>", "1. Cards work", "+<b>new</b>", f"1 file changed {scope}", "Only the start"):
+        assert text in page
+    assert "first.py" not in page
+
+    pull = {"url": "https://forge.example/1", "forge": "gitea", "forge_url": "https://forge.example", "number": 1}
+    pull |= {"repository": "acme/shop", "state": "open", "branch": "plan"}
+    for step, ending in ((first, ", does not have the newest steps' work."), (last, ".")):
+        await person.request("PUT", f"/v1/plans/{plan['id']}/pull-request", pull | {"step": step})
+        assert f"Pull request 1, open when last seen{ending}" in await read_text(browser, path)
+
+
+async def test_a_plans_page_says_that_it_has_no_diff(ann, person, browser):
+    plan = await person.create_plan("P", {"A": {"title": "A", "queue": "inbox"}})
+    await ann.finish(plan.steps[0].id, "unchecked", check=None)
+    page = await read_text(browser, f"/plans/{plan.id}")
+    assert "No check has stored a diff" in page
+    assert "git show aaaaaaaaaaaa" in page
+
+
 async def test_the_overview_and_the_timeline_say_what_a_check_waits_for(ann, person, browser):
     todo = await ann.claim(await person.create("inbox", "X"))
     await ann.propose(todo)

@@ -182,6 +182,24 @@ def test_the_tree_of_a_long_chain_stays_narrow_and_in_order():
 
 
 @on_sqlite
+@pytest.mark.parametrize(("key", "named", "advice"), [("", "“Plan”", "a key"), ("v1", "the key “v1”", "another key")])
+async def test_the_form_says_that_a_plan_exists_already(anna, browser, key, named, advice):
+    form = {"title": "Plan", "queue": "q", "key": key, "steps": "steps:\n  - title: Tag it\n"}
+    path = (await browser.post("/plans/new", data=form, headers=OWN)).headers["location"]
+    assert "existed already" not in await read(browser, path)
+    await drain(anna)
+    again = await browser.post("/plans/new", data=form, headers=OWN)
+    assert again.status_code == 409
+    assert f"{named} has all these steps, and is done. To create them again, enter {advice}." in again.text
+    assert f'href="{path}"' in again.text
+    assert form["steps"] in again.text
+
+    form["steps"] += "  - title: Announce it\n"
+    longer = await browser.post("/plans/new", data=form, headers=OWN, follow_redirects=True)
+    assert "This plan existed already. The import has added 1 step to it." in longer.text
+
+
+@on_sqlite
 async def test_the_pages_import_draw_and_free_a_plan(anna, browser):
     form = {"title": "Plan", "queue": "q", "key": "", "steps": json.dumps(DIAMOND[1:])}
     assert "which is not a step" in (await browser.post("/plans/new", data=form, headers=OWN)).text

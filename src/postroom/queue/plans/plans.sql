@@ -100,6 +100,12 @@ join todos on id = todo_id
 where plan_id = :id and state = 'done' and claimed_at is not null
 order by 4;
 
+-- name: rejections
+select todo_id, agent, rejected_at, rejections.reason from rejections
+join todos on id = todo_id
+where todo_id {in ids} and (trusted or not :trusted_only)
+order by rejected_at, number;
+
 -- name: add_steps
 insert into plan_steps (plan_id, ref, digest, todo_id)
 select :id, ref, digest, todo_id from {rows: ref text, digest text, todo_id text};

@@ -27,7 +27,7 @@ from postroom.queue.plans.store import PlanStore, dump, is_visible
 from postroom.queue.todos import scope
 from postroom.queue.todos.changes import TodoChanges
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import Todo
+from postroom.queue.todos.model import Rejection, Todo
 from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
 from postroom.queue.todos.transitions import TodoTransaction
@@ -183,6 +183,10 @@ class Plans:
         return await self.store.steps(
             caller, dict.fromkeys(await self.store.ids("dependents", id=todo_id, limit=limit))
         )
+
+    async def list_rejections(self, caller: Caller, steps: list[PlanStep]) -> list[tuple[str, Rejection]]:
+        """Return each time that a check has sent one of these steps back, with the step's id, oldest first."""
+        return await self.store.rejections([step.id for step in steps], trusted_only=caller.trusted_only)
 
     async def _with_results(self, plan: Plan) -> Plan:
         if plan.state == "done" and any(step.work for step in plan.steps):

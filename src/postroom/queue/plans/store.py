@@ -12,7 +12,7 @@ from postroom.core.requirements import load_requirements
 from postroom.core.work import Work
 from postroom.errors import Conflict, NotFound
 from postroom.queue.plans.model import Plan, PlanStep, Span, StoredPlan
-from postroom.queue.todos.model import WITHHELD
+from postroom.queue.todos.model import WITHHELD, Rejection
 
 
 class Member(NamedTuple):
@@ -65,6 +65,10 @@ class PlanStore:
             )
             for agent, directory, work, claimed_at, ended_at in rows
         ]
+
+    async def rejections(self, ids: list[str], *, trusted_only: bool) -> list[tuple[str, Rejection]]:
+        rows = await self.db.run("plans.rejections", ids=ids, trusted_only=trusted_only)
+        return [(todo_id, Rejection(*row)) for todo_id, *row in rows]
 
     async def members(self, id: str) -> dict[str, Member]:
         """Return a plan's steps by their refs."""

@@ -13,6 +13,7 @@ MAX_EDGES = 300
 WIDTH, HEIGHT = 220, 64
 GAP_X, GAP_Y = 20, 40
 LINE_LENGTH = 23
+MAX_PHONE_WIDTH = 2 * (WIDTH + 2 * GAP_X)
 
 
 @dataclass(eq=False)
