@@ -82,6 +82,26 @@ async def test_keys_copying_and_the_pause(page: Page, company: tuple[BrowserCont
     await expect(page.locator("h1")).to_have_text("Renamed")
 
 
+async def test_the_first_page_takes_the_browsers_zone(chromium, company):
+    link = (await company[1].request("POST", "/v1/links"))["url"]
+    context = await chromium.new_context(timezone_id="Asia/Tokyo")
+    page = await context.new_page()
+    await page.goto(link)
+    await expect(page.locator("#clock")).to_contain_text("Times are JST")
+    await close_tabs(context)
+
+
+@pytest.mark.parametrize(("workers", "is_drawn"), [("ab", True), ("abc", False)])
+async def test_a_plan_fits_a_phone(page, company, workers, is_drawn):
+    steps = [*({"title": title} for title in workers), {"title": "Merge", "after": list(workers)}]
+    plan = await company[1].request("POST", "/v1/plans", {"title": "Wide", "queue": "phone", "steps": steps})
+    await page.set_viewport_size({"width": 360, "height": 800})
+    await page.goto(f"/plans/{plan['id']}")
+    await expect(page.locator("#graph")).to_be_visible(visible=is_drawn)
+    assert await page.locator("#graph").evaluate("graph => graph.scrollWidth - graph.clientWidth") == 0
+    await expect(page.get_by_text("Waits for a, b")).to_be_visible()
+
+
 async def test_who_waits_for_an_answer_is_shown_with_the_way_there(page: Page) -> None:
     for address, part in (("/", "#stuck-agent-carol"), ("/agents", "#agent-carol")):
         await page.goto(address)
@@ -180,6 +200,11 @@ async def test_the_pages_of_runs_are_complete_and_easy_to_read(shift):
     await page.goto(shift.pages["run"])
     tops = [(await page.locator(part).bounding_box())["y"] for part in ("#note", "#evidence", "#transcript", "#facts")]
     assert tops == sorted(tops), "on a phone, the result comes first"
+
+    await page.set_viewport_size({"width": 320, "height": 800})
+    await page.goto("/runs")
+    with_long_name = f"cell => {{ cell.textContent = 'fixer'.repeat(20); return {TOO_WIDE} }}"
+    assert await page.locator("#list td:nth-child(3)").first.evaluate(with_long_name) == 0
 
 
 @pytest.mark.journey
