@@ -11,6 +11,7 @@ import pytest
 from playwright.async_api import expect
 
 from patience import PATIENCE_S
+from postroom.server.pages import time_zone
 from processes import client, free_port, serve, until
 from requirements import require
 from server.pages.looks import needs_browser
@@ -47,6 +48,10 @@ def has_certificate(port):
     return True
 
 
+async def read_session_cookies(page):
+    return [cookie for cookie in await page.context.cookies() if cookie["name"] != time_zone.COOKIE]
+
+
 async def test_colleagues_join_invite_follow_and_sign_out(chromium, tmp_path):
     daemon_port = free_port()
     port = free_port()
@@ -67,7 +72,7 @@ async def test_colleagues_join_invite_follow_and_sign_out(chromium, tmp_path):
         async with client(data, "") as admin:
             invitation = await admin.request("POST", "/v1/invitations", {"name": "carl", "role": "admin"})
             carl = await join(invitation["url"])
-            [cookie] = await carl.context.cookies()
+            [cookie] = await read_session_cookies(carl)
             assert cookie["secure"]
             assert carl.url == f"https://{site}/"
             await carl.get_by_role("link", name="Todos", exact=True).click()
@@ -85,4 +90,4 @@ async def test_colleagues_join_invite_follow_and_sign_out(chromium, tmp_path):
         await rita.get_by_text("Sign out", exact=True).click()
         await rita.get_by_role("button", name="Sign out this browser").click()
         await expect(rita.locator("h1")).to_contain_text("To sign in")
-        assert await rita.context.cookies() == []
+        assert await read_session_cookies(rita) == []
