@@ -10,9 +10,9 @@ from pydantic import TypeAdapter, ValidationError
 from postroom.core.checklist import read_requirements
 from postroom.core.fields import Id
 from postroom.core.ids import new_id
-from postroom.core.text import printable, read_json
 from postroom.errors import Conflict, Invalid, NotFound, TooLarge
 from postroom.queue.todos.requests import MAX_PREDECESSORS, Changes, NewTodo
+from postroom.server.pages.payload_field import read_payload, write_payload
 from postroom.server.pages.view import HEADERS, Form, View, Visit, explain_refusal, router
 
 ID = TypeAdapter(Id)
@@ -49,12 +49,7 @@ async def show_edit(view: Visit, id: Id) -> Response:
     todo = await view.services.todos.get(view.caller, id)
     form = {"title": todo.title, "priority": str(todo.priority), "assignee": todo.assignee or ""}
     form["updated_at"] = str(todo.updated_at)
-    payload = json.loads(todo.payload or "null")
-    if isinstance(payload, str) and printable(payload) == payload:
-        form["payload"] = payload
-    elif payload is not None:
-        text = json.dumps(payload, indent=2, ensure_ascii=False)
-        form |= {"format": "json", "payload": text if printable(text) == text else json.dumps(payload, indent=2)}
+    form |= write_payload(json.loads(todo.payload or "null"))
     return await _show(view, "Edit todo", form)
 
 
@@ -76,13 +71,7 @@ async def update(view: Visit, id: Id, form: Form) -> Response:
 
 def _read(form: dict[str, str]) -> dict[str, Any]:
     """Return the fields that both forms have."""
-    payload = form["payload"] if form["payload"].strip() else None
-    if payload and form["format"] == "json":
-        try:
-            payload = read_json(payload)
-        except ValueError as error:
-            raise Invalid(f"the payload is not valid JSON: {error}") from None
-    return {"title": form["title"].strip(), "payload": payload, "priority": form["priority"] or 0}
+    return {"title": form["title"].strip(), "payload": read_payload(form), "priority": form["priority"] or 0}
 
 
 async def _show(view: View, title: str, form: dict[str, str], error: Exception | None = None) -> Response:
