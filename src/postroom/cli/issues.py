@@ -64,6 +64,8 @@ def list_issues(repository: str | None, limit: int | None, cursor: str | None) -
     tables = [
         output.draw(page[name], columns) for name, columns in (("totals", TOTALS), ("issues", ISSUES)) if page[name]
     ]
+    if any(total["cost_per_merge_usd"] for total in page["totals"]):
+        tables[0] += "\nThe cost per merge is that of all work, merged or not, divided by the merges."
     output.answer(
         page, "\n\n".join(tables) or "Postroom has not worked on any issue yet. Run `postroom init`, and label one."
     )

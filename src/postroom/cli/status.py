@@ -58,10 +58,20 @@ def _describe(found: dict[str, Any], agents: list[Any]) -> list[str]:
     if found.get("polls"):
         blocks.append("\n".join(summarize(found["polls"]).values()))
     mark = click.style("!", fg="yellow", bold=True)
-    fixes = [(f"{each['what']}: {output.clean(each['why'])}", each["fix"]) for each in found["problems"]]
-    fixes += dict.fromkeys((gap["what"], gap["fix"]) for each in runners for gap in each.get("gaps", ()))
-    problems = [f"{mark} {output.clean(what)}\n  fix: {output.clean(fix)}" for what, fix in fixes]
+    problems = [_describe_problem(problem, mark) for problem in found["problems"]]
+    gaps = dict.fromkeys((gap["what"], gap["fix"]) for each in runners for gap in each.get("gaps", ()))
+    problems += [f"{mark} {output.clean(what)}\n  fix: {output.clean(fix)}" for what, fix in gaps]
+    problems += [_describe_problem(wait, "·", "next") for wait in found.get("waits", ())]
     return [*blocks, *(["\n".join(problems)] if problems else [])]
+
+
+def _describe_problem(problem: dict[str, Any], mark: str, label: str = "fix") -> str:
+    lines = [f"{mark} {output.clean(problem['what'])}: {output.clean(problem['why'])}"]
+    for other in problem.get("others", ()):
+        name = f"{output.short(other['id'])}: " if other["id"] else ""
+        lines.append(f"  and {name}{output.clean(other['text'])}")
+    lines.append(f"  {label}: {output.clean(problem['fix'])}")
+    return "\n".join(lines)
 
 
 def _describe_runners(machine: dict[str, Any]) -> str:

@@ -1,11 +1,20 @@
 """What `status` reports when something needs a person."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated, Literal
 
 from pydantic import Field
 
 from postroom.core.fields import Time
+
+
+@dataclass
+class Mention:
+    """A further thing that a problem concerns."""
+
+    text: str
+    id: str | None = None
+    """The todo or plan. None if the text only counts those that are not named."""
 
 
 @dataclass
@@ -27,6 +36,11 @@ class Problem:
         "pull_request",
         "notification",
         "dependency",
+        "unread",
+        "review",
+        "issue",
+        "plan",
+        "paused",
     ]
     """Work that nobody takes, dead letters, mail that does not arrive, talk without end; or who needs a person."""
     name: str
@@ -42,3 +56,5 @@ class Problem:
     """How many todos it concerns."""
     todo_id: str | None = None
     """The oldest of the todos that wait for approval or an answer, or that are stuck in the outbox."""
+    others: list[Mention] = field(default_factory=list)
+    """What else it concerns, besides the one that `why` is about."""

@@ -50,6 +50,7 @@ from postroom.server.monitoring.health import Ticker
 from postroom.server.monitoring.model import Status
 from postroom.server.monitoring.status import Monitor
 from postroom.server.monitoring.trace import Tracer
+from postroom.server.monitoring.waits import PersonWaits
 from postroom.server.monitoring.watcher import ProblemWatcher
 from postroom.server.settings_upgrade import SettingsUpgrade
 from postroom.server.settings_watcher import SettingsWatcher
@@ -191,6 +192,7 @@ class Services(CoreServices):
             runners=self.runners,
             outbox=self.outbox,
             polling=self.polling,
+            waits=PersonWaits(database, self.board),
             checks=[self.notifications.problems],
         )
 

@@ -99,7 +99,11 @@ class TodoChanges:
         await self.tx.run("blocking.answer", id=id, name=owner, answer=note)
         await self.tx.run("blocking.join_follow_ups", ids=[id])
         lease = {"owner": owner, "claim_key": claim_key, "lease_s": lease_s, "lease_id": new_id("ls")}
-        return await self._report(await self.tx.run("todos.take_over", id=id, **lease))
+        records = await store.prepare_retries([id], by=owner)
+        changed = await self.tx.run("todos.take_over", id=id, **lease)
+        if changed:
+            await store.add_retries([record for record in records if record.reason])
+        return await self._report(changed)
 
     async def hand_over(self, todo: Todo, *, successor_id: str) -> bool:
         """Give a new todo the questions of a done one, and take the subject's turn from a later todo that waits."""

@@ -27,7 +27,7 @@ _WITHHELD_WORK = (
 WITHHELD = "(withheld until approved)"
 NEVER = 253_370_764_800_000
 """The stored `available_at` of a blocked todo."""
-Shown = Literal["waiting", "running", "failed", "dead", "done"]
+Shown = Literal["waiting", "running", "failed", "dead", "cancelled", "done"]
 SHOWN = {"waiting": "pending", "running": "claimed"}
 """What screens say for a state."""
 
@@ -53,6 +53,21 @@ class Rejection:
     agent: str
     rejected_at: Time
     reason: str
+
+
+@dataclass
+class Retry:
+    """A time that somebody gave a failed todo new attempts. From `owner` on, the fields are the todo's until then."""
+
+    todo_id: str
+    retried_by: str
+    retried_at: int
+    owner: str | None
+    claimed_at: int | None
+    reason: str | None
+    note: str | None
+    dismissed_at: int | None
+    updated_at: int
 
 
 @dataclass
@@ -212,7 +227,7 @@ class Todo:
         }[self.blocked]
 
     @property
-    def shown(self) -> Shown | Literal["cancelled"]:
+    def shown(self) -> Shown:
         """Its state as screens show it. `failed` waits for its next attempt, `dead` does not."""
         if self.reason:
             return "cancelled" if self.reason == "cancelled" else "dead"
@@ -385,5 +400,5 @@ class Found:
     todos: list[Todo]
     """Without payload and result: first what is not finished, the newest first."""
     counts: dict[str, int]
-    """How many there are in each state. Without a filter only `done` is counted."""
+    """How many there are in each state. Without a filter only `done` and `cancelled` are counted."""
     next_cursor: str | None

@@ -23,7 +23,7 @@ class TodoSearch:
     async def search(self, caller: Caller, wanted: Search) -> Found:
         """Return 50 todos that a person looks for: any, or with a filter the unfinished and the last 5,000 finished."""
         caller.check_admin()
-        counts = {"done": await self._count_done()}
+        counts: dict[str, int] = dict(await self.db.run("search.count_ended"))
         if wanted.queue or wanted.agent or wanted.q:
             places, counts = await self._match(wanted, PAGE + 1)
         elif wanted.state:
@@ -41,11 +41,6 @@ class TodoSearch:
         if len(rows) < limit:
             rows = await self.db.run(f"search.shown_{state}", **place)
         return [id for (id,) in rows]
-
-    async def _count_done(self) -> int:
-        """Return how many todos are done, but at most 1,000."""
-        [(count,)] = await self.db.run("search.count_done")
-        return int(count)
 
     async def count_alike(self, todo: Todo) -> int:
         """Return how many other dead letters have the same note."""

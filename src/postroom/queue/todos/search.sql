@@ -42,6 +42,12 @@ where reason is not null and reason <> 'cancelled' and queue <> '_outbox' and id
 order by id desc
 limit :limit;
 
+-- name: shown_cancelled
+select id from todos
+where reason is not null and reason = 'cancelled' and queue <> '_outbox' and id < coalesce(:cursor, 'te')
+order by id desc
+limit :limit;
+
 -- name: shown_done
 -- The last finished first.
 select id from todos
@@ -96,8 +102,13 @@ select * from (
 ) as answer
 order by place desc;
 
--- name: count_done
-select count(*) from (select 1 from todos where state = 'done' and queue <> '_outbox' limit 1000) as done;
+-- name: count_ended
+-- Each up to 1,000.
+select 'done', count(*) from (select 1 from todos where state = 'done' and queue <> '_outbox' limit 1000) as done
+union all
+select 'cancelled', count(*) from (
+  select 1 from todos where reason is not null and reason = 'cancelled' and queue <> '_outbox' and id > '' limit 1000
+) as cancelled;
 
 -- name: count_alike
 select count(*) from todos

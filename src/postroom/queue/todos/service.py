@@ -241,7 +241,7 @@ class Todos:
     async def retry(self, caller: Caller, id: str) -> Todo:
         """Let a failed todo start again, with all its attempts."""
         id = await self.check_creator(caller, id, allow_effect=True)
-        if await self._retry([id]):
+        if await self._retry([id], by=caller.name):
             todo = await self.get(caller, id)
             return await self.get(caller, id) if await self.transitions.advance([todo.subject]) else todo
         if successor := await self.store.successor(id):
@@ -261,7 +261,7 @@ class Todos:
         """Let failed todos start again. Those that cannot stay as they are."""
         caller.check_admin()
         for first in range(0, len(ids), RETRY_BATCH):
-            await self._retry(ids[first : first + RETRY_BATCH])
+            await self._retry(ids[first : first + RETRY_BATCH], by=caller.name)
 
     async def run_now(self, caller: Caller, id: str) -> Todo:
         """Skip the rest of a todo's delay or retry backoff."""
@@ -358,16 +358,20 @@ class Todos:
         await self.upkeep.unblock()
         await self.retention.sweep()
 
-    async def _retry(self, ids: Sequence[str]) -> bool:
+    async def _retry(self, ids: Sequence[str], *, by: str) -> bool:
         """Requeue the failed todos whose idempotency keys are free, and return whether there was one."""
 
         async def retry(tx: Transaction) -> list[Row]:
             await tx.run("blocking.join_follow_ups", ids=ids)
             in_series, retried = {id for (id,) in await tx.run("todos.lock_series", ids=ids)}, []
+            store = TodoStore(tx)
+            records = await store.prepare_retries(ids, by=by)
             for id in ids:
                 retried += (rows := await tx.run("todos.retry", id=id))
                 if rows and id in in_series:
                     await tx.run("todos.wait_for_series", id=id)
+            retried_ids = {id for id, *_ in retried}
+            await store.add_retries([record for record in records if record.todo_id in retried_ids])
             return retried
 
         while True:

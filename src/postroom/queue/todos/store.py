@@ -15,7 +15,7 @@ from postroom.core.requirements import Requirement, dump_requirements
 from postroom.errors import Conflict, Unavailable
 from postroom.queue.todos.chunks import CHUNK_BYTES
 from postroom.queue.todos.dependencies import Dependencies
-from postroom.queue.todos.model import Attempt, Created, Question, Rejection, Todo
+from postroom.queue.todos.model import Attempt, Created, Question, Rejection, Retry, Todo
 from postroom.queue.todos.requests import Changes, Claim, Completion, Draft, Lease, Outcome, TodoFilter
 from postroom.queue.todos.rows import read_todo
 
@@ -348,9 +348,20 @@ class TodoStore:
     async def rejections(self, id: str) -> list[Rejection]:
         return [Rejection(*row) for row in await self.db.run("todos.rejections", id=id)]
 
-    async def attempts(self, ids: Collection[str]) -> list[Attempt]:
-        """Return the attempts that did not finish these todos, oldest first."""
-        return [Attempt(*row) for row in await self.db.run("todos.attempts", ids=ids)]
+    async def attempts(self, ids: Collection[str], limit: int = 50) -> list[Attempt]:
+        """Return the last attempts that did not finish each of these todos, oldest first."""
+        return [Attempt(*row) for row in await self.db.run("todos.attempts", ids=ids, limit=limit)]
+
+    async def prepare_retries(self, ids: Collection[str], *, by: str) -> list[Retry]:
+        """Lock the failed ones among these todos, and return what a retry is about to overwrite."""
+        return [Retry(*row) for row in await self.db.run("todos.before_retry", ids=ids, name=by)]
+
+    async def add_retries(self, retries: Sequence[Retry]) -> None:
+        if retries:
+            await self.db.run("todos.add_retries", rows=[vars(retry) for retry in retries])
+
+    async def retries(self, id: str) -> list[Retry]:
+        return [Retry(*row) for row in await self.db.run("todos.retries", id=id)]
 
     async def find(self, queues: Collection[str], wanted: TodoFilter) -> list[Todo]:
         """Return todos without payload, result and lease, newest first."""

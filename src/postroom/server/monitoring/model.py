@@ -14,9 +14,9 @@ class Step:
 
     at: Time
     what: str
-    """received, created, notified, claimed, ran, failed, released, expired, done, dead, cancelled, dismissed, waiting,
-    asked, answered, approved, running, checking, rejected, due; for labels, comments and reviews started, joined,
-    answered, declined; for messages sent, queued, delivered, acknowledged, answered, failed."""
+    """received, created, notified, claimed, ran, failed, released, expired, done, dead, cancelled, dismissed, retried,
+    waiting, asked, answered, approved, running, checking, rejected, due, earlier; for labels, comments and reviews
+    started, joined, answered, declined; for messages sent, queued, delivered, acknowledged, answered, failed."""
     id: str
     """The event, todo or message to which it happened."""
     who: str | None
@@ -82,6 +82,8 @@ class Status:
     queues: list[QueueStatus]
     mail: list[MailStatus]
     problems: list[Problem]
+    waits: list[Problem] = field(default_factory=list)
+    """What waits for a person although nothing is wrong, such as a review. Only admins see these."""
     polls: list[PollState] = field(default_factory=list)
     """The polled repositories. Only admins see them."""
     machines: list[Machine] = field(default_factory=list)

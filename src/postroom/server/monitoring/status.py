@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from postroom.core.auth import model
+from postroom.core.auth.service import ADMIN
 from postroom.core.db import Database
-from postroom.core.problem import Problem
+from postroom.core.problem import Mention, Problem
 from postroom.core.version import VERSION
 from postroom.mail.delivery.tmux import find_commands
 from postroom.mail.messages.service import Messages
@@ -17,9 +18,11 @@ from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.access import may_see
 from postroom.queue.todos.service import Todos
 from postroom.server.monitoring.background import Background
+from postroom.server.monitoring.excerpts import excerpt_error, excerpt_markdown
 from postroom.server.monitoring.health import Ticker
 from postroom.server.monitoring.model import MailStatus, QueueStatus, Status
 from postroom.server.monitoring.stalls import explain_wait, find_stalled_agents
+from postroom.server.monitoring.waits import MOST_NAMED, PersonWaits, count_of, name_first
 from postroom.sources.polling.model import PollState
 from postroom.sources.polling.service import Polling
 from postroom.sources.registry import Sources
@@ -32,6 +35,7 @@ STUCK_AFTER_MS = 300_000
 """How long a todo or message may wait before it counts as a problem."""
 AGENTS = "postroom agents"
 _TO_TRUST = "  # approve it, or list its author in the source's trusted_authors"
+_GATES = {"plan": "a plan to approve: ", "budget": "more spending to approve: "}
 
 
 @dataclass
@@ -49,6 +53,7 @@ class Monitor:
     runners: Runners
     outbox: Outbox
     polling: Polling
+    waits: PersonWaits
     checks: list[Callable[[], list[Problem]]]
     """Further sources of problems for admins."""
 
@@ -91,8 +96,13 @@ class Monitor:
             if wrong := self.sources.problem:
                 what = "the newest settings are not used"
                 problems.append(Problem("settings", "", what, wrong, None, "correct postroom.toml"))
+        waits = []
+        if caller.role == "admin":
+            overdue, unread = await self.waits.find_unread(overdue_before=now - STUCK_AFTER_MS)
+            problems += overdue
+            waits = unread + await self.waits.find(caller, list(queues.values()), problems, now)
         machines = [] if caller.role == "agent" else await self.runners.machines.list_all()
-        return Status(VERSION, now, self.fault, list(queues.values()), mail, problems, polls=polls, machines=machines)
+        return Status(VERSION, now, self.fault, list(queues.values()), mail, problems, waits, polls, machines)
 
     async def find_dead(self, queue: str) -> list[str]:
         """Return the ids of the dead letters that `status` names as a queue's problem."""
@@ -129,7 +139,7 @@ class Monitor:
             Problem(
                 kind="work",
                 name=each.queue,
-                what=f"{_count(each.count, 'todo')} about {each.repository[:200]} waiting in {each.queue}",
+                what=f"{count_of(each.count, 'todo')} about {each.repository[:200]} waiting in {each.queue}",
                 why="no runner of the queue has this repository as a remote or in `serves`",
                 since=each.since,
                 fix="postroom config",
@@ -139,42 +149,59 @@ class Monitor:
         ]
 
     async def _blocked(self, caller: model.Caller, queues: dict[str, QueueStatus]) -> list[Problem]:
-        withheld = "(withheld from runs)" if caller.trusted_only else None
-        return [
-            Problem(
-                kind=kind,
-                name=queue,
-                what=f"{_count(count, 'todo')} waiting for {'an answer' if kind == 'answer' else kind} in {queue}",
-                why=withheld or (note.partition("\n")[0][:200] if kind == "answer" else title),
-                since=since,
-                fix=f"postroom todo show {id}" + (_TO_TRUST if kind == "approval" else ""),
-                count=count,
-                todo_id=id,
+        """One problem for each queue with todos that wait for approval, and one for those with questions."""
+        problems = []
+        for kind, queue, count in await self.db.run("status.blocked"):
+            rows = await self.db.run("status.blocked_in", blocked=kind, queue=queue, limit=MOST_NAMED)
+            if queue not in queues or not rows:
+                continue
+            mentions = []
+            for id, title, note, gate, _ in rows:
+                if caller.trusted_only:
+                    mentions.append(Mention("(withheld from runs)", id))
+                elif kind == "answer":
+                    mentions.append(Mention(_GATES.get(gate, "") + excerpt_markdown(note), id))
+                else:
+                    mentions.append(Mention(title, id))
+            first, *others = name_first(mentions, count)
+            awaited = "an answer" if kind == "answer" else kind
+            problems.append(
+                Problem(
+                    kind=kind,
+                    name=queue,
+                    what=f"{count_of(count, 'todo')} waiting for {awaited} in {queue}",
+                    why=first.text,
+                    since=rows[0][-1],
+                    fix=f"postroom todo show {first.id}" + (_TO_TRUST if kind == "approval" else ""),
+                    count=count,
+                    todo_id=first.id,
+                    others=others,
+                )
             )
-            for kind, queue, count, id, title, note, since in await self.db.run("status.blocked")
-            if queue in queues
-        ]
+        return problems
 
     async def _held(self, caller: model.Caller) -> list[Problem]:
-        """One problem for each queue with todos that hold up dependents. It names the oldest."""
+        """One problem for each queue with todos that hold up dependents. It is about the oldest."""
         groups = defaultdict(list)
-        for id, queue, *row in await self.db.run("status.holding"):
+        for id, queue, title, *row in await self.db.run("status.holding"):
             if caller.may_use(queue):
-                groups[queue].append((id, *row))
+                groups[queue].append((id, id if caller.trusted_only else title, *row))
         problems = []
-        for queue, ((id, title, reason, since, count, dependent), *others) in groups.items():
+        for queue, rows in groups.items():
+            id, title, reason, since, count, dependent = rows[0]
             cause = {None: "a closed pull request", "cancelled": "a cancelled one"}.get(reason, "a dead one")
-            more = f"; {len(others)} more in {queue} also block others" if others else ""
+            mentions = [Mention(f"{other_title} blocks others too", other) for other, other_title, *_ in rows]
             problems.append(
                 Problem(
                     kind="dependency",
                     name=queue,
-                    what=f"{_count(count, 'todo')} waiting for {cause}",
-                    why=(id if caller.trusted_only else title) + more,
+                    what=f"{count_of(count, 'todo')} waiting for {cause}",
+                    why=title,
                     since=since,
                     fix=f"postroom todo retry {id}" if reason else f"postroom todo unblock {dependent}",
                     count=count,
                     todo_id=id if reason else dependent,
+                    others=name_first(mentions, len(rows))[1:],
                 )
             )
         return problems
@@ -187,7 +214,7 @@ class Monitor:
                 problems += await self._stuck_queue(queue, unheard.get(name))
         for name, count, since, note in await self.db.run("status.dead"):
             if name in queues:
-                what, why = f"{_count(count, 'todo')} dead in {name}", note.partition("\n")[0]
+                what, why = f"{count_of(count, 'todo')} dead in {name}", excerpt_error(note)
                 fix = f"postroom todo list --queue {name} --state dead"
                 problems.append(Problem("dead", name, what, why, since, fix, count=count))
         return problems
@@ -198,7 +225,7 @@ class Monitor:
         rows = await self.db.run("status.first_stuck", queue=name, stuck_ms=STUCK_AFTER_MS)
         if not rows:
             return []
-        what = f"{_count(queue.waiting, 'todo')} waiting in {name}"
+        what = f"{count_of(queue.waiting, 'todo')} waiting in {name}"
         fix = f"postroom run --queue {name} -- claude"
         problem = Problem("work", name, what, "no agent listens to it", queue.oldest_at, fix, idle_agent)
         if reasons := await explain_wait(self.db, rows[0][0], name):
@@ -217,7 +244,7 @@ def _stuck_effects(stuck: Stuck, machines: list[Machine]) -> Problem:
     return Problem(
         kind="dead" if stuck.is_dead else "work",
         name=OUTBOX,
-        what=f"{_count(stuck.count, 'item')} {'failed' if stuck.is_dead else 'overdue'} in the outbox",
+        what=f"{count_of(stuck.count, 'item')} {'failed' if stuck.is_dead else 'overdue'} in the outbox",
         why=f"{stuck.title}: {reason}",
         since=stuck.since,
         fix=f"postroom {'todo retry' if stuck.is_dead else 'trace'} {stuck.id}",
@@ -253,16 +280,13 @@ def _failing_polls(polls: list[PollState]) -> list[Problem]:
 def _stuck_mail(mail: list[MailStatus], now: int) -> list[Problem]:
     problems = []
     for each in mail:
-        if each.state == "failed" or each.oldest_at < now - STUCK_AFTER_MS:
+        is_late = each.oldest_at < now - STUCK_AFTER_MS and each.agent != ADMIN  # `find_unread` says more about those
+        if each.state == "failed" or is_late:
             way = "not delivered to" if each.state == "failed" else "waiting for"
-            what = f"{_count(each.count, 'message')} {way} {each.agent}"
+            what = f"{count_of(each.count, 'message')} {way} {each.agent}"
             why = each.reason or "it has not read its inbox"
             problems.append(Problem("mail", each.agent, what, why, each.oldest_at, AGENTS))
     return problems
-
-
-def _count(number: int, what: str) -> str:
-    return f"{number} {what}{'s' if number != 1 else ''}"
 
 
 def _needs_a_person(program: ProgramView) -> bool:

@@ -45,14 +45,23 @@ select queue, number, oldest_at, (
 order by queue;
 
 -- name: blocked
--- The todos that wait for a person, by reason and queue, with the oldest one.
-select todos.blocked, todos.queue, number, id, title, note, updated_at from (
-  select count(*) as number, min(id) as oldest from todos
-  where blocked is not null and blocked in ('approval', 'answer')
-  group by blocked, queue
-) as found
-join todos on id = oldest
+-- How many todos wait for a person, by reason and queue.
+select blocked, queue, count(*) from todos
+where blocked is not null and blocked in ('approval', 'answer')
+group by blocked, queue
 order by 1, 2;
+
+-- name: blocked_in
+-- The oldest of those, each with what its open question asks to approve.
+select id, title, note, (
+  select (select kind from gates where lease_id = questions.lease_id) from questions
+  where todo_id = todos.id
+  order by asked_at desc
+  limit 1
+), updated_at from todos
+where blocked is not null and blocked = :blocked and queue = :queue
+order by blocked, queue, id
+limit :limit;
 
 -- name: holding
 -- The todos that hold up dependents and will not finish by themselves. It starts from the few that have failed or whose

@@ -6,16 +6,17 @@ from dataclasses import dataclass
 
 from pydantic_core import from_json
 
+from postroom.checking.verify.evidence.model import describe_outcome
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, NotFound
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import TodoFilter
 from postroom.queue.todos.service import Todos
+from postroom.server.monitoring.excerpts import excerpt_error
 from postroom.server.monitoring.model import Step
 from postroom.unattended.issues.model import WorkRequest
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.store import IssueStore
-from postroom.unattended.runners.model import Run
 from postroom.unattended.runners.service import Runners
 
 MAX_TODOS = 50
@@ -67,23 +68,13 @@ class Story:
         url = _link(payload.get("url")) if isinstance(payload, dict) else None
         steps = [Step(at=todo.created_at, what="created", id=todo.id, who=todo.created_by, text=todo.title, url=url)]
         if todo.shown != "waiting":
-            text = (todo.note or "").partition("\n")[0] if todo.state == "failed" else ""
+            text = excerpt_error(todo.note or "") if todo.state == "failed" else ""
             for run in await self.runners.list_runs(todo.id, limit=1):
                 if run.outcome == "done" and run.commit:
-                    text = f"commit {run.commit[:7]}, {_describe_check(run)}"
+                    text = f"commit {run.commit[:7]}, {describe_outcome(run.check_exit_code, run.evidence)}"
             at = (todo.claimed_at if todo.state == "claimed" else todo.completed_at) or todo.updated_at
             steps.append(Step(at=at, what=todo.shown, id=todo.id, who=todo.owner, text=text))
         return steps
-
-
-def _describe_check(run: Run) -> str:
-    if run.check_exit_code is None:
-        return "unchecked"
-    if run.lacks_verdict:
-        return "check gave no verdict"
-    if run.fails_check:
-        return "check failed"
-    return "check failed only in tests that fail on the base" if run.check_exit_code else "check passed"
 
 
 def _disposition(request: WorkRequest, todo: Todo) -> Step:

@@ -6,7 +6,7 @@ from postroom.errors import Forbidden, NotFound
 from postroom.mail.messages.model import Delivery
 from postroom.mail.messages.service import Messages
 from postroom.queue.queues.model import OUTBOX
-from postroom.queue.todos.model import Todo
+from postroom.queue.todos.model import Attempt, Retry, Todo
 from postroom.queue.todos.service import Todos
 from postroom.server.monitoring.model import Step, Trace
 from postroom.server.monitoring.stalls import explain_wait
@@ -14,6 +14,9 @@ from postroom.server.monitoring.story import Story
 from postroom.sources.model import Event
 from postroom.sources.service import Webhooks
 from postroom.unattended.runners.service import Runners
+
+MAX_ATTEMPTS = 1000
+"""A todo can be released without end, and each time is an attempt."""
 
 
 class Tracer:
@@ -76,24 +79,13 @@ class Tracer:
                 steps.append(
                     Step(each.answered_at, "answered", todo.id, each.answered_by, each.answer or "", is_plan=is_plan)
                 )
-        plans = {question.question for question in todo.questions if question.kind == "plan"}
-        for attempt in todo.attempts:
-            steps.append(Step(attempt.claimed_at, "claimed", todo.id, attempt.owner))
-            steps.append(
-                Step(
-                    attempt.ended_at,
-                    attempt.outcome,
-                    todo.id,
-                    attempt.owner,
-                    attempt.note,
-                    is_plan=attempt.note in plans,
-                )
-            )
-        if todo.claimed_at and todo.claimed_at not in {attempt.claimed_at for attempt in todo.attempts}:
-            steps.append(Step(todo.claimed_at, "claimed", todo.id, todo.owner))
+        attempts = await self.todos.store.attempts([todo.id], MAX_ATTEMPTS + 1)
+        if len(attempts) > MAX_ATTEMPTS:
+            text = f"only the newest {MAX_ATTEMPTS:,} attempts are shown"
+            steps.append(Step(attempts.pop(0).ended_at, "earlier", todo.id, None, text))
+        steps += _attempt_steps(todo, attempts, await self.todos.store.retries(todo.id))
         for rejection in todo.rejections:
             steps.append(Step(rejection.rejected_at, "rejected", todo.id, rejection.agent, rejection.reason))
-        worked = [(attempt.claimed_at, attempt.ended_at) for attempt in todo.attempts]
         for at, message, agent, standing in await self.db.run("trace.notices", todo_id=todo.id):
             steps.append(Step(at, "notified", message, agent, standing))
         for run in await self.runners.list_runs(todo_id=todo.id):
@@ -103,14 +95,8 @@ class Tracer:
         match todo:
             case Todo(state="done", completed_at=int(at)):
                 steps.append(Step(at, "done", todo.id, todo.owner))
-            case Todo(dismissed_at=int(at)):
-                steps.append(Step(at, "dismissed", todo.id, None, todo.note or ""))
-            case Todo(reason="cancelled"):
-                steps.append(Step(todo.updated_at, "cancelled", todo.id, None, todo.note or ""))
-            case Todo(reason=str(reason)):
-                why = "no attempt is left" if reason == "exhausted" else "it is not to be tried again"
-                at = max([todo.updated_at, *(end for _, end in worked)])  # the attempt is recorded a moment later
-                steps.append(Step(at, "dead", todo.id, None, why))
+            case Todo(reason=str()):
+                steps.append(_ending(todo.id, todo, attempts))
             case Todo(state="claimed") if checks:  # its lease is renewed meanwhile
                 steps.append(Step(await self._now(), "checking", todo.id, todo.owner, " ".join(checks)))
             case Todo(state="claimed", lease_expires_at=int(at)):
@@ -163,6 +149,44 @@ class Tracer:
         """Return the time by the database's clock."""
         [(now,)] = await self.db.run("trace.now")
         return int(now)
+
+
+def _attempt_steps(todo: Todo, attempts: list[Attempt], retries: list[Retry]) -> list[Step]:
+    """Return each claim with its end, and each retry with the ending that it has undone."""
+    plans = {question.question for question in todo.questions if question.kind == "plan"}
+    episodes: list[tuple[int, list[Step]]] = []
+    for retry in retries:
+        steps = [Step(retry.retried_at, "retried", todo.id, retry.retried_by)]
+        if retry.reason:
+            ending = _ending(todo.id, retry, [attempt for attempt in attempts if attempt.claimed_at < retry.retried_at])
+            ending.at = min(ending.at, retry.retried_at)
+            steps.insert(0, ending)
+        episodes.append((retry.retried_at, steps))
+    claims = {}
+    states: list[Retry | Todo] = [*retries, todo]
+    for state in states:  # a claim that was cancelled has left no attempt
+        if state.claimed_at:
+            claims[state.claimed_at] = state.owner
+    for attempt in attempts:
+        claims.pop(attempt.claimed_at, None)
+        claim = Step(attempt.claimed_at, "claimed", todo.id, attempt.owner)
+        end = Step(attempt.ended_at, attempt.outcome, todo.id, attempt.owner, attempt.note)
+        end.is_plan = attempt.note in plans
+        episodes.append((attempt.claimed_at, [claim, end]))
+    episodes += [(at, [Step(at, "claimed", todo.id, owner)]) for at, owner in claims.items()]
+    episodes.sort(key=lambda episode: episode[0])  # this decides the order of steps within one millisecond
+    return [step for _, steps in episodes for step in steps]
+
+
+def _ending(id: str, state: Todo | Retry, attempts: list[Attempt]) -> Step:
+    """Return how a todo has failed for good: now, or before a retry."""
+    if state.dismissed_at:
+        return Step(state.dismissed_at, "dismissed", id, None, state.note or "")
+    if state.reason == "cancelled":
+        return Step(state.updated_at, "cancelled", id, None, state.note or "")
+    why = "no attempt is left" if state.reason == "exhausted" else "it is not to be tried again"
+    at = max([state.updated_at, *(attempt.ended_at for attempt in attempts)])  # the attempt is recorded a moment later
+    return Step(at, "dead", id, None, why)
 
 
 def _received(event: Event) -> Step:

@@ -55,6 +55,9 @@ async def show_messages(view: Visit, agent: str = "", cursor: Cursor = None, lis
     elif not people and conversations:
         people = conversations[0].people
     page = await read(name=people[0], peer=people[-1], cursor=cursor) if people else listed
+    unread = [receipt.message.id for receipt in page.messages if _is_unread(receipt, view.caller.name)]
+    if people and await view.services.messages.mark_delivered(view.caller.name, unread):
+        return await show_messages(view, ",".join(people), cursor, list_cursor)
     pair = f"{people[0]},{people[-1]}" if people else None
     return await view.show(
         "messages.html",
@@ -84,6 +87,10 @@ async def change_messages(view: Visit, form: Form) -> Response:
     new["id"] = f"msg_{view.submission_key}"
     await view.services.messages.send(view.caller, NewMessage.model_validate(new))
     return view.reload(agent=name if kind == "channel" else f"{name},{view.caller.name}")
+
+
+def _is_unread(receipt: Receipt, name: str) -> bool:
+    return any(delivery.agent == name and delivery.state == "pending" for delivery in receipt.deliveries)
 
 
 def _group(receipts: list[Receipt]) -> list[Conversation]:

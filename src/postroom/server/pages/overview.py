@@ -1,4 +1,4 @@
-"""The first page: what is stuck, the queues, the last hours, and who does what."""
+"""The first page: what waits for the user, the queues, the last hours, and who does what."""
 
 from collections import defaultdict
 from datetime import datetime
@@ -50,7 +50,7 @@ async def overview(view: Visit) -> Response:
     ]
     agents = [(agent, todo, bars) for agent, todo, bars in agents if bars or (agent.program and agent.state != "gone")]
     agents.sort(key=lambda each: each[0].state == "gone")
-    if not status.queues and not status.problems:
+    if not (status.queues or status.problems or status.waits):
         polled = [source for source in view.services.webhooks.sources.values() if source.poll]
         steps = bool(agents or runners), bool(view.services.webhooks.sources), False
         return await view.show("first-run.html", "Ready", status, steps=steps, polled=polled)

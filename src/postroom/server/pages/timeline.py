@@ -22,11 +22,13 @@ WORDS = {
     "expired": ("failed", "", "lost it"),
     "released": ("event", "", "gave it back"),
     "done": ("done", "", "finished it"),
-    "cancelled": ("dead", "Todo", "cancelled"),
+    "cancelled": ("cancelled", "Todo", "cancelled"),
     "asked": ("blocked", "", "asked"),
     "answered": ("event", "", "answered"),
     "approved": ("event", "", "approved it"),
-    "dismissed": ("dead", "Todo", "dismissed"),
+    "dismissed": ("cancelled", "Todo", "dismissed"),
+    "retried": ("waiting", "", "retried it"),
+    "earlier": ("event", "Earlier attempts", "are left out"),
     "waiting": ("waiting", "Now", "it waits"),
     "checking": ("running", "", "awaits a check"),
     "due": ("waiting", "Then", "it can be claimed"),
@@ -38,6 +40,8 @@ WORDS = {
 class Moment:
     """A step of a todo's story, in the words of the page."""
 
+    kind: str
+    """The `what` of its step."""
     at: int
     icon: str
     who: str
@@ -53,6 +57,11 @@ class Moment:
     """How the line to the next moment is drawn: good, lost or run while somebody works, wait while nobody does."""
     gap: int = 0
     """The time until then."""
+
+    @property
+    def note(self) -> str:
+        """Its whole text."""
+        return f"{self.text}\n{self.log}"
 
     @property
     def length(self) -> int:
@@ -73,12 +82,13 @@ class Part(NamedTuple):
 def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
     """Return the story of a todo for people. Its last moment may be now, or yet to come."""
     moments: list[Moment] = []
-    claims, attempt = sum(step.what == "claimed" for step in steps), 1
     for step in steps:
+        if step.what == "dead":
+            _mark_last_failure(moments, step.text)
         if step.what in ("dead", "ran"):  # the same moments as those of the last failure and of the claim
             continue
         text, _, log = step.text.partition("\n")
-        moment = Moment(step.at, *WORDS[step.what], text, log)
+        moment = Moment(step.what, step.at, *WORDS[step.what], text, log)
         moment.who = step.who or moment.who
         match step.what:
             case "received":
@@ -91,27 +101,49 @@ def describe(steps: list[Step], todo: Todo, now: int) -> list[Moment]:
                 moment.text, moment.log = step.text, ""
                 if step.is_plan:
                     moment.what = "proposed a plan" if step.what == "asked" else "replied to the plan"
-            case "waiting":
+            case "waiting" | "earlier":
                 moment.text = sentence(text)
             case "due" if todo.state != "claimed":
                 moment.text = ""
-            case "claimed" if claims > 1:
-                moment.tag = f"attempt {attempt}"
-            case "failed" | "expired":
-                attempt += 1
             case "done":
                 result = from_json(todo.result or "null")
                 summary = result.get("summary") if isinstance(result, dict) else result
                 moment.text, moment.log = summary if isinstance(summary, str) else "", ""
             case "due":
                 text = f"The lease ends at {clock(step.at)}, unless {moment.who} renews it."
-                moment = Moment(now, "running", moment.who, "works on it", text)
+                moment = Moment(step.what, now, "running", moment.who, "works on it", text)
         moments.append(moment)
-    if todo.shown == "dead":
-        last = [moment for moment in moments if moment.icon == "failed"][-1]
-        why = next(step.text for step in steps if step.what == "dead")
-        last.icon, last.what = "dead", f"{last.what}, and {why}"
+    _number_attempts(moments, todo)
     return _connect(moments)
+
+
+def _mark_last_failure(moments: list[Moment], why: str) -> None:
+    for moment in reversed(moments):
+        if moment.icon == "failed":
+            moment.icon = "dead"
+            moment.what += f", and {why}"
+            return
+
+
+def _number_attempts(moments: list[Moment], todo: Todo) -> None:
+    """Number the claims as the todo counts them, anew after each retry.
+
+    They get no numbers if that would contradict the todo, as after a retry that an earlier release has not recorded.
+    """
+    claims = []
+    failures = 0
+    for moment in moments:
+        if moment.kind == "earlier":
+            return
+        if moment.kind == "retried":
+            failures = 0
+        elif moment.kind in ("failed", "expired"):
+            failures += 1
+        elif moment.kind == "claimed":
+            claims.append((moment, failures + 1))
+    if len(claims) > 1 and failures <= todo.attempt:
+        for moment, number in claims:
+            moment.tag = f"attempt {number}"
 
 
 def _connect(moments: list[Moment]) -> list[Moment]:
@@ -127,14 +159,20 @@ def _connect(moments: list[Moment]) -> list[Moment]:
 
 
 def fold(moments: list[Moment]) -> list[Moment]:
-    """Put attempts that ended like the one before and the one after below the first of these."""
-    ends = [place for place, moment in enumerate(moments) if moment.icon in ("failed", "dead")]
+    """Put attempts that ended like the one before and the one after below the first of these.
+
+    An attempt stays if anything else has happened during or before it, such as a refusal or a retry.
+    """
+    ends = [place for place, moment in enumerate(moments) if moment.kind in ("failed", "expired", "released")]
     first, hidden = ends[0] if ends else 0, set()
     for before, place, after in zip(ends, ends[1:], ends[2:], strict=False):
-        if moments[before].text == moments[place].text == moments[after].text:
+        previous, current, following = moments[before], moments[place], moments[after]
+        is_alike = (previous.kind, previous.note) == (current.kind, current.note) == (following.kind, following.note)
+        is_uneventful = all(moment.kind in ("notified", "claimed") for moment in moments[before + 1 : place])
+        if is_alike and is_uneventful and current.icon != "dead":
             hidden |= set(range(before + 1, place + 1))
             moments[first].title = "Other attempts ended in the same way"
-            moments[first].more.append(f"{clock(moments[place].at, '%H:%M:%S')} {moments[place].who}")
+            moments[first].more.append(f"{clock(current.at, '%H:%M:%S')} {current.who}")
         else:
             first = place
     return _connect([moment for place, moment in enumerate(moments) if place not in hidden])

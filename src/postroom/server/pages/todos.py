@@ -24,7 +24,7 @@ from postroom.unattended.issues.model import FEEDBACK, REVIEW, WorkRequest
 from postroom.unattended.issues.results import opinions_of
 from postroom.unattended.issues.store import IssueStore
 
-STATES = ("waiting", "running", "failed", "dead", "done")
+STATES = ("waiting", "running", "failed", "dead", "cancelled", "done")
 QUESTION_NUMBER = TypeAdapter(QuestionNumber)
 DEPENDENTS = 20
 MAX_SHOWN_JSON = 64 * 1024

@@ -33,6 +33,7 @@ from postroom.core.money import describe_cost, dollars
 from postroom.core.text import clean, explain, printable
 from postroom.core.version import VERSION
 from postroom.errors import Forbidden, Invalid, Unauthenticated, Unavailable
+from postroom.server.monitoring.excerpts import excerpt_error, excerpt_markdown
 from postroom.server.monitoring.model import Status
 from postroom.server.pages import markdown
 from postroom.server.pages.submissions import PageRoute, key_of
@@ -117,6 +118,7 @@ templates = jinja2.Environment(
 templates.filters |= {"duration": duration, "clock": clock, "plural": plural, "few": few, "sentence": sentence}
 templates.filters["money"] = lambda record: describe_cost(record.cost_usd, record.unreported_usd)
 templates.filters |= {"dollars": dollars, "markdown": markdown.render, "code": markdown.with_code}
+templates.filters |= {"error_line": excerpt_error, "prose_line": excerpt_markdown}
 templates.filters["json"] = lambda value: json.dumps(value, ensure_ascii=False)
 templates.globals |= {"version": VERSION, "started": STARTED, "summarize": Summary}
 templates.globals |= {"nonce": partial(secrets.token_hex, 16), "element_id": element_id, "fold_notes": fold_notes}

@@ -295,6 +295,17 @@ def lacks_verdict(evidence: Sequence[Finding]) -> bool:
     return any(finding.kind == "no_verdict" for finding in evidence)
 
 
+def describe_outcome(exit_code: int | None, evidence: Sequence[Finding]) -> str:
+    """Return the stored outcome of a run in a few words."""
+    if exit_code is None:
+        return "unchecked"
+    if lacks_verdict(evidence):
+        return "check gave no verdict"
+    if fails_check(exit_code, evidence):
+        return "check failed"
+    return "check failed only in tests that fail on the base" if exit_code else "check passed"
+
+
 def _first(names: Sequence[str]) -> list[str]:
     names = [name.encode(errors="replace").decode() for name in names[:MAX_PATHS]]
     return [name if len(name) <= MAX_NAME else f"{name[:MAX_NAME]}…" for name in names]

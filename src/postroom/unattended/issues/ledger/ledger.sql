@@ -53,6 +53,14 @@ where lower(repository) = lower(:repository) and (updated_at, subject) < (:updat
 order by updated_at desc, subject desc
 limit :limit;
 
+-- name: local_runs
+-- The last run of each subject that has no entry, newest first.
+select * from runs
+where id < :cursor and subject is not null and not exists (select 1 from ledger_issues where subject = runs.subject)
+  and not exists (select 1 from runs as later where later.subject = runs.subject and later.id > runs.id)
+order by id desc
+limit :limit;
+
 -- name: name_branch
 -- Work that has begun keeps its branch.
 update ledger_issues
@@ -71,6 +79,14 @@ where subject = :subject;
 
 -- name: waiting
 select waiting_id from ledger_issues where lower(repository) = lower(:repository) and waiting_id is not null;
+
+-- name: waiting_for_people
+-- For each repository and cause, how many issues wait for what only a person can change, since when, and one of them.
+select count(*), min(todos.created_at), min(ledger_issues.subject) from ledger_issues
+join todos on todos.id = waiting_id and state <> 'done' and reason is null
+where waiting_id is not null and wait_cause {in causes}
+group by lower(ledger_issues.repository), wait_cause
+order by 2;
 
 -- name: front
 -- The first todos of each repository that wait in a queue for a runner, or for fewer open pull requests.

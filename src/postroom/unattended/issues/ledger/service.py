@@ -14,11 +14,20 @@ from postroom.queue.queues.model import OUTBOX
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.rows import read_todo
 from postroom.queue.todos.service import Todos
-from postroom.unattended.issues.ledger.model import IssuePage, IssueView, LedgerEntry, Round, Total, kind_of_hold
+from postroom.unattended.issues.ledger.model import (
+    IssuePage,
+    IssueView,
+    LedgerEntry,
+    Round,
+    Total,
+    WaitCause,
+    kind_of_hold,
+)
 from postroom.unattended.issues.ledger.standing import READY, Standing, standing_of
 from postroom.unattended.issues.ledger.waits import Waits
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.runners.gates.model import IssueBudget
+from postroom.unattended.runners.model import Run
 from postroom.unattended.runners.status.visibility import Visibility
 
 PAGE = 25
@@ -27,6 +36,7 @@ _A_REVIEW = "a review"
 _ADDRESS = r"https?://[^/]+/(.+?)(?:/-)?/(issues|work_items|pulls?|merge_requests)/(\d+)(?:[/#?].*|\W*)"
 _KEY_ADDRESS = r"https?://[^?#]+/(?:issue|browse)/(\w+-\d+)\b.*"
 _FIRST = "999999999999999-"
+_NEED_A_PERSON = (WaitCause.OPEN_PULL_REQUESTS, WaitCause.COMPETING_PULL_REQUEST, WaitCause.WRITE_ACCESS)
 
 
 class Board:
@@ -69,12 +79,33 @@ class Board:
             totals=[total for total in totals if not repository or total.repository == repository.lower()],
         )
 
+    async def list_local_subjects(self, caller: Caller, limit: int) -> list[str]:
+        """Return the subjects whose runs go to no forge, latest activity first."""
+        caller.check_may_watch()
+
+        async def read(last: Run | None, size: int) -> list[Run]:
+            rows = await self._db.run("ledger.local_runs", cursor=last.id if last else "z", limit=size)
+            return [Run(*row) for row in rows]
+
+        return [str(run.subject) for run in await Visibility(self._db).fill_page(caller, read, limit)]
+
     async def get(self, caller: Caller, name: str) -> IssueView:
         caller.check_may_watch()
         [issue] = await self._describe(caller, [await self._named(caller, name)])
         if self._read_budget and (budget := await self._read_budget(issue.subject)):
             return replace(issue, budget_usd=budget.limit_usd, left_usd=budget.left_usd)
         return issue
+
+    async def list_waiting_for_people(self, caller: Caller) -> list[tuple[IssueView, int, int]]:
+        """Return one issue for each repository and cause, with how many wait for the same, and since when."""
+        caller.check_admin()
+        groups = []
+        for count, since, subject in await self._db.run("ledger.waiting_for_people", causes=_NEED_A_PERSON):
+            entries = [LedgerEntry(*row) for row in await self._db.run("ledger.get", subject=subject)]
+            for issue in await self._describe(caller, entries):
+                if issue.wait_cause in _NEED_A_PERSON:  # a merge may have made room since the cause was stored
+                    groups.append((issue, count, since))
+        return groups
 
     async def release(self, caller: Caller, name: str) -> IssueView:
         """Publish the work that is held, as it is. Later work is examined again."""

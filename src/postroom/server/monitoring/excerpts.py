@@ -1,0 +1,38 @@
+"""One line of a longer text, for lists."""
+
+from markdown_it import MarkdownIt
+
+MAX_LENGTH = 200
+MAX_PARSED = 2000
+"""Markdown can be written so that it is slow to read."""
+
+_parser = MarkdownIt("commonmark", {"html": False}).enable(["table", "strikethrough"])
+
+
+def excerpt_error(note: str) -> str:
+    """Return an error's first line. If that only introduces the rest, as in a traceback, add the last one."""
+    first, *others = note.strip().split("\n")
+    if others and first.rstrip().endswith(":"):
+        return shorten(f"{first.rstrip()} … {others[-1].strip()}")
+    return shorten(first)
+
+
+def excerpt_markdown(text: str) -> str:
+    """Return the first words of a Markdown text. Of its markup, only the backticks around code are left."""
+    blocks = []
+    for token in _parser.parse(text[:MAX_PARSED]):
+        parts = []
+        for child in token.children or [token]:
+            if child.type == "code_inline":
+                parts.append(f"`{child.content}`")
+            elif child.type in ("softbreak", "hardbreak"):
+                parts.append(" ")
+            else:
+                parts.append(child.content)
+        if block := " ".join("".join(parts).split()):
+            blocks.append(block)
+    return shorten(" · ".join(blocks))
+
+
+def shorten(line: str, length: int = MAX_LENGTH) -> str:
+    return line if len(line) <= length else f"{line[: length - 1]}…"
