@@ -6,6 +6,7 @@ import pytest
 
 from cli.in_process import run_command
 from engines import on_sqlite
+from postroom.queue.todos.changes import TodoChanges
 from postroom.server.monitoring import trace
 from postroom.server.monitoring.excerpts import excerpt_error, excerpt_markdown
 from server.pages.support import press, read, read_text
@@ -54,6 +55,16 @@ async def test_a_retry_keeps_the_ending_before_it_and_counts_anew(post, anna, br
         "anna works on it",
     ]
     assert "1 of 2 since the last retry" in await read_text(browser, path)
+
+
+async def test_taking_a_dead_todo_over_is_a_retry(post, anna, browser):
+    todo = await anna.create("builds", "x", max_attempts=1)
+    await end_attempt(post, anna, note="no disk")
+    todos = post.app.state.services.todos
+    lease = {"owner": "bob", "claim_key": "take", "lease_s": 60, "note": "taken"}
+    await todos.transaction(lambda tx: TodoChanges(todos, tx).take_over(todo["id"], **lease))
+    timeline = await read_timeline(browser, f"/todos/{todo['id']}")
+    assert timeline[2:5] == ["anna failed, and no attempt is left", "bob retried it", "bob claimed it attempt 1"]
 
 
 @on_sqlite
