@@ -19,7 +19,7 @@ from postroom.unattended.issues.effects import DAEMON
 from postroom.unattended.runners.job import RunFiles
 from postroom.unattended.runners.status.visibility import Visibility
 from processes import until
-from server.pages.support import ORIGIN, OWN, read, read_text
+from server.pages.support import ORIGIN, OWN, press, read, read_text
 from unattended.issues import agent
 from unattended.issues.marks import on
 from unattended.issues.publishing.project import FIX, Project, settle
@@ -191,12 +191,16 @@ async def test_work_from_gitlab_that_names_no_issue_is_hidden(project, reader):
 
 @pytest.mark.real_push
 @pytest.mark.parametrize("way", ["release", "remove"])
-async def test_work_with_a_secret_is_hidden_until_its_release(project, reader, hosted, way):
+async def test_work_with_a_secret_is_hidden_until_its_release(project, reader, browser, hosted, way):
     await project.add(f"echo {LEAKED} > .env; echo {PRIVATE} | tee cart", title=PRIVATE)
     await settle(project.post)
     await check_hidden(reader, project)
     if way == "release":
-        await project.state.board.release(DAEMON, project.subject)
+        path = f"/issues/{quote((await project.state.board.get(DAEMON, project.subject)).name)}"
+        refusal = await browser.post(path, data={"release": "an earlier hold"}, headers=OWN)
+        assert "held for other work" in refusal.text
+        [hold] = re.findall('name="release" value="(.*?)"', await read(browser, path))
+        await press(browser, path, release=hold)
     else:
         await project.add("rm .env")
     await settle(project.post)

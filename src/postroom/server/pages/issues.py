@@ -91,6 +91,7 @@ async def show_issue(view: Visit, name: Note) -> Response:
         "issue.html",
         issue.title,
         issue=issue,
+        hold=await services.board.read_hold(view.caller, name) if issue.is_held else "",
         todos=todos,
         runs=runs,
         find_screenshot=has_screenshot,
@@ -105,7 +106,7 @@ async def show_issue(view: Visit, name: Note) -> Response:
 @router.post("/issues/{name:path}")
 async def release(view: Visit, name: Note, form: Form) -> Response:
     """Publish work that is held."""
-    await view.services.board.release(view.caller, form["release"])
+    await view.services.board.release(view.caller, name, hold=form["release"])
     return view.reload()
 
 

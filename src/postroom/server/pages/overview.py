@@ -1,7 +1,6 @@
 """The first page: what waits for the user, the queues, the last hours, and who does what."""
 
 from collections import defaultdict
-from datetime import datetime
 from typing import NamedTuple
 
 from fastapi.responses import RedirectResponse, Response
@@ -12,6 +11,7 @@ from postroom.mail.messages.model import NewMessage
 from postroom.queue.queues.model import QueueChanges
 from postroom.server.monitoring.activity import SPAN_MS, Running, Work
 from postroom.server.pages.runs import find_resumable
+from postroom.server.pages.time_zone import local_time
 from postroom.server.pages.view import HEADERS, Form, Visit, clock, router
 from postroom.unattended.issues.pulls.store import OwnPulls
 
@@ -102,7 +102,8 @@ def _mark_times(now: int, length: int, minutes: int) -> list[tuple[float, str]]:
     """Return the local times that are written below the last hours, and their places in percent."""
     marks = []
     for at in range((now - length) // QUARTER_MS * QUARTER_MS, now, QUARTER_MS):
-        local, x = datetime.fromtimestamp(at / 1000), 100 * (at - now + length) / length
+        local = local_time(at)
+        x = 100 * (at - now + length) / length
         if (60 * local.hour + local.minute) % minutes == 0 and 4 < x < 96:
             marks.append((x, f"{local:%H:%M}"))
     return marks

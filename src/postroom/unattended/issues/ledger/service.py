@@ -107,10 +107,16 @@ class Board:
                     groups.append((issue, count, since))
         return groups
 
-    async def release(self, caller: Caller, name: str) -> IssueView:
-        """Publish the work that is held, as it is. Later work is examined again."""
+    async def read_hold(self, caller: Caller, name: str) -> str:
+        """Return the key of the hold on an issue's publication."""
+        return (await self._named(caller, name)).hold
+
+    async def release(self, caller: Caller, name: str, *, hold: str | None = None) -> IssueView:
+        """Publish the work that is held, as it is; with `hold`, only under that key. Later work is examined again."""
         caller.check_admin()
         entry = await self._named(caller, name)
+        if entry.hold and hold not in (None, entry.hold):
+            raise Conflict(f"nothing was published, since {entry.name} is now held for other work or another reason")
         effects = [read_todo(row) for row in await self._db.run("ledger.todos", subjects=[f"{OUTBOX}:{entry.subject}"])]
         held = max(effects, key=lambda effect: effect.id, default=None)
         if not (held and held.reason and await self._db.run("ledger.release", subject=entry.subject, hold=entry.hold)):
