@@ -34,6 +34,8 @@ SESSIONS = {
     "CODEX_THREAD_ID": "codex:",
 }
 """Where programs say which session a command belongs to, and what makes the id unique among all programs."""
+CHILD_MARKERS = ("CLAUDECODE", "CLAUDE_CODE_CHILD_SESSION")
+"""Claude Code sets these for its commands. Another one that inherits them counts as nested, and saves no transcript."""
 LAUNCH = "POSTROOM_LAUNCH_ID"
 """Set by `postroom run`, as PID-RANDOM. Tells an inherited POSTROOM_AGENT from one that the user has set."""
 ASKS_PERMISSION = "POSTROOM_ASKS_PERMISSION"
@@ -92,7 +94,7 @@ def become_agent(program: str) -> None:
     """Make this process a new agent, whichever agent started it. The caller goes on to execute the program."""
     global started_by, started_as
     started_by, started_as = os.getpid(), program
-    for variable in (*SESSIONS, ASKS_PERMISSION):
+    for variable in (*SESSIONS, *CHILD_MARKERS, ASKS_PERMISSION):
         os.environ.pop(variable, None)
     os.environ[LAUNCH] = f"{os.getpid()}-{os.urandom(8).hex()}"
     if os.environ.get("POSTROOM_TOKEN", "").strip():

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Self
 
-from postroom.core.caller import SESSIONS
+from postroom.core.caller import CHILD_MARKERS, SESSIONS
 from postroom.core.files import expand_path, read_text
 from postroom.core.redaction import SECRET_NAME, Redactor, find_in_setting, find_in_variable, find_passwords
 from postroom.sandbox.config import Environment
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from postroom.core.settings import Runner, Settings
 
 _WITHHELD = re.compile(
-    r"POSTROOM_.*|PG[A-Z]+|APPRISE_.*|.*WEBHOOK.*|SSH_AUTH_SOCK|(GIT|SSH)_ASKPASS|CLAUDECODE|TMUX|TMUX_PANE"
+    r"POSTROOM_.*|PG[A-Z]+|APPRISE_.*|.*WEBHOOK.*|SSH_AUTH_SOCK|(GIT|SSH)_ASKPASS|TMUX|TMUX_PANE"
     r"|(.*_)?(GH|GITHUB|GL|GLAB|GITLAB|CI|GITEA|FORGEJO|BITBUCKET|SLACK|LINEAR|SENTRY|NTFY)"
     r"(_.*)?_(TOKEN|PAT|SECRET|PASSWORD|KEY)"
 )
@@ -70,7 +70,7 @@ class Secrets:
         redactor = Redactor(self._values)
         inherited = {}
         for name, value in os.environ.items():
-            if _WITHHELD.fullmatch(name) or name in SESSIONS or name in self._variables:
+            if _WITHHELD.fullmatch(name) or name in (*SESSIONS, *CHILD_MARKERS) or name in self._variables:
                 continue
             if name in ("PATH", "HOME") or redactor.text(value) == value:
                 inherited[name] = value
