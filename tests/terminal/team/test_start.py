@@ -259,3 +259,31 @@ def test_the_check_runs_once_on_the_starting_commit_and_claims_know_its_failures
     wait_until(lambda: (office.home / "claimed").exists() and (office.home / "claimed").read_text())
     assert "test_old" in (office.home / "claimed").read_text()
     assert (office.home / "runs").read_text() == "run\n"
+
+
+def test_agents_do_not_count_as_children_of_the_claude_that_starts_them(office):
+    office.start(CLAUDECODE="1", CLAUDE_CODE_CHILD_SESSION="1", CLAUDE_CODE_SESSION_ID="1", CLAUDE_CODE_USE_BEDROCK="1")
+    variables = (office.home / "ann.variables").read_text().splitlines()
+    assert [variable for variable in variables if variable.startswith("CLAUDE")] == ["CLAUDE_CODE_USE_BEDROCK=1"]
+
+
+def test_a_detached_window_is_large_beside_a_small_client_and_follows_its_own(office):
+    office.tmux("-L", "terminal", "new-session", "-d", "-x", "80", "-y", "24", "env -u TMUX tmux new-session -s mine")
+    wait_until(lambda: "[mine]" in office.tmux("-L", "terminal", "capture-pane", "-p"))
+
+    def read_width():
+        return int(office.tmux("display-message", "-p", "-t", "team-my-shop:", "#{window_width}"))
+
+    office.start("--detach")
+
+    assert read_width() == 240
+    assert office.tmux("display-message", "-p", "-t", "mine:", "#{window_width}") == "80\n"
+    office.tmux("switch-client", "-t", "team-my-shop")
+    wait_until(lambda: read_width() == 80)
+
+
+@pytest.mark.parametrize("option", ["destroy-unattached", "exit-unattached"])
+def test_a_team_starts_although_tmux_is_set_to_end_what_is_unattached(office, option):
+    (office.home / ".tmux.conf").write_text(f"set -g {option} on\n")
+    assert "Started: lead, ann, bob." in office.start()
+    assert list(office.panes()) == ["lead", "ann", "bob"]

@@ -12,6 +12,12 @@ from postroom.errors import Unavailable
 TIMEOUT_S = 30
 DETACHED_SIZE = ("-x", "240", "-y", "70")
 """Agent programs hide their state in a narrow pane. A client that attaches brings its own size."""
+_DETACHED_SETTINGS = (
+    *(";", "set-option", "destroy-unattached", "off"),
+    *(";", "resize-window", *DETACHED_SIZE),  # tmux 3.2 to 3.5 have taken the size of another session's client
+    *(";", "set-option", "-w", "-u", "window-size"),  # `resize-window` has fixed the size
+)
+"""For a new session. They are part of the call that makes it, since it may not outlast that call otherwise."""
 _TEAM = "@postroom_team"
 _AGENT = "@postroom_agent"
 
@@ -90,14 +96,18 @@ class Window:
         return _find_own_socket() == self.socket and _run(command[1:]).returncode == 0
 
     def _open_window(self, command: Sequence[str], title: str) -> str:
+        settings = []
         if _find_own_socket():
             opening = ["new-window", "-d"]
         else:
             sessions = _run(["list-sessions", "-F", "#{session_name}"]).stdout.splitlines()
             name = [] if title in sessions else ["-s", title]
             opening = ["new-session", "-d", *name, *DETACHED_SIZE]
-        opened = _require(_run([*opening, "-n", title, "-P", "-F", "#{pane_id} #{socket_path}", *command]))
-        pane, _, self.socket = opened.partition(" ")
+            settings += _DETACHED_SETTINGS
+            if not sessions:  # this call starts the server
+                settings += [";", "set-option", "-s", "exit-unattached", "off"]
+        opening += ["-n", title, "-P", "-F", "#{pane_id} #{socket_path}"]
+        pane, _, self.socket = _require(_run([*opening, *command, *settings])).partition(" ")
         self._call(
             *("set-option", "-w", "-t", pane, "pane-border-status", "top", ";"),
             *("set-option", "-w", "-t", pane, "pane-border-format", f" #{{{_AGENT}}} "),
