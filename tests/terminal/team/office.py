@@ -58,6 +58,13 @@ class Office:
         """Set the attributes of the stand-ins that start from now on."""
         (self.home / "attributes").write_text(json.dumps(attributes))
 
+    def use_model(self, script):
+        """Let the stand-ins call a script with each prompt. It may name the folder `STANDINS`."""
+        model = self.home / "model"
+        model.write_text(script.replace("STANDINS", str(STANDINS)))
+        model.chmod(0o755)
+        self.behave(model=str(model))
+
     def begin(self, *words, folder=None, **variables):
         return subprocess.Popen(
             [sys.executable, "-m", "postroom", *words],
