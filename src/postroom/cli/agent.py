@@ -19,6 +19,8 @@ PLACES = {"tmux": "in this pane", "opencode": "in its session", None: "when it r
 def _describe_state(agent: dict[str, Any]) -> str:
     if agent.get("awaits"):
         return f"waits for {agent['awaits']}"
+    if agent.get("is_stopped"):
+        return "stopped"
     is_there = agent["alive"] or agent.get("endpoint_id")
     return str(agent["status"] or ("working" if agent["todo"] else "idle" if is_there else "away")).removeprefix("is ")
 
@@ -43,7 +45,7 @@ def _describe_verdict(agent: dict[str, Any]) -> str | None:
         return label
     if agent["check"]:
         return "none yet"
-    return None if _describe_state(agent) == "away" else "no check"  # a check ends with its program
+    return None if _describe_state(agent) in ("away", "stopped") else "no check"  # it ends with its program
 
 
 AGENTS = [

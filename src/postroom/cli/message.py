@@ -119,7 +119,10 @@ def send(to: str, text: str, wait: float, **more: Any) -> None:
         AGENT.warn_of_typo(to, click.get_current_context())
     if not wait:
         why = f": {sent['warning']}" if sent["warning"] else ""
-        output.answer(sent, f"{click.style(short(id), bold=True)} {output.clean(say_state(sent) + why)}")
+        state = say_state(sent)
+        if sent["message"]["recipient"] not in (None, to):
+            state += f" for {sent['message']['recipient']}"
+        output.answer(sent, f"{click.style(short(id), bold=True)} {output.clean(state + why)}")
         return
     path = f"/v1/messages/{id}"
     found = call_until(lambda left: call("GET", path, until="answered", or_asked=True, wait_s=left), wait, _is_over)

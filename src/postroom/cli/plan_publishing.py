@@ -21,11 +21,13 @@ from postroom.terminal.publishing.following import Follower
 from postroom.terminal.publishing.pre_push import HookOptions
 from postroom.terminal.publishing.publisher import Publication, PublishOptions
 from postroom.terminal.publishing.pull_state import record_pull, refresh_pull
+from postroom.terminal.team.moving import follow_move
 from postroom.terminal.team.record import find_team
 
 
 def publish_plan(id: str | None, *, draft: bool, dry_run: bool, follow: bool, yes: bool) -> None:
     git = require_repository("publishing")
+    follow_move(git)
     plan = find_plan(git, id)
     settings = load_settings({}) if has_settings() else None
     options = PublishOptions(
@@ -51,6 +53,7 @@ def publish_plan(id: str | None, *, draft: bool, dry_run: bool, follow: bool, ye
 def revise_plan(id: str | None, text: str) -> dict[str, Any]:
     """Return the plan with its new step."""
     git = require_repository("revising")
+    follow_move(git)
     plan = find_plan(git, id)
     sources = publisher.read_sources(load_settings({}) if has_settings() else None)
     with publisher.explaining_errors():

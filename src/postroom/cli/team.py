@@ -22,7 +22,10 @@ from postroom.terminal.checker import without_tests
 from postroom.terminal.checker.launch import require_repository
 from postroom.terminal.launching import consent
 from postroom.terminal.launching.agent import find_setup_name, uses_local_daemon
-from postroom.terminal.team.record import Team, TeamOptions, find_team, lock_team
+from postroom.terminal.team.ending import drop_old_notices
+from postroom.terminal.team.moving import follow_move
+from postroom.terminal.team.processes import Leftovers, end_leftovers
+from postroom.terminal.team.record import Team, TeamOptions, create_team, find_team, lock_team
 from postroom.terminal.team.registration import NAMES, ask_daemon, register
 from postroom.terminal.team.start import StartReport, TeamStart, list_run_arguments
 from postroom.terminal.team.stop import stop_team
@@ -144,15 +147,17 @@ def start(
     if uses_local_daemon() and (daemon_report := background.start()):
         say(daemon_report)
     require_same_daemon()
+    follow_move(clone)
     chosen = None
     if task is not None:
         chosen = choose_start_on(clone, on) if on else choose_start(clone, base)
 
     with lock_team(clone.main_folder) as record:
-        record = record or Team(clone=str(clone.main_folder), options=options)
+        record = record or create_team(clone.main_folder, options)
         window = Window.find(record.id, record.tmux_socket)
         _change_options(record, options, window)
         register(record)
+        drop_old_notices(record)
         if record.unsent_task:
             give_task(record, record.unsent_task, choose_start(clone, None).start)
             record.unsent_task = ""
@@ -178,13 +183,18 @@ def start(
 
 @team.command()
 def stop() -> None:
-    """End the team's agents. Their work stays, and `team start` brings them back."""
+    """End the team's agents, and what they have started. Their work stays, and `team start` brings them back."""
     clone = require_repository("a team")
     with lock_team(clone.main_folder) as record:
         if record is None:
             raise NotFound(f"{clone.main_folder} has no team", hint="postroom team start")
         stopped = stop_team(record, Window.find(record.id, record.tmux_socket))
-    output.answer({"stopped": stopped}, f"Stopped {', '.join(stopped)}." if stopped else "The team is not running.")
+        leftovers = end_leftovers(record)
+    lines = [f"Stopped {', '.join(stopped)}." if stopped else "The team is not running."]
+    lines += _describe_leftovers(leftovers)
+    ended = [process.pid for process in leftovers.ended]
+    still_running = [process.pid for process in leftovers.running]
+    output.answer({"stopped": stopped, "ended": ended, "still_running": still_running}, "\n".join(lines))
     output.next_steps("postroom team start", "postroom team clean")
 
 
@@ -192,6 +202,8 @@ def stop() -> None:
 @click.option("-y", "--yes", is_flag=True, help="Remove without asking.")
 def clean(yes: bool) -> None:
     """Remove the agents' worktrees, branches, refs, databases and check copies if their work is merged.
+
+    A stopped team without work in progress also loses its waiting tasks and its unread mail.
 
     The command lists what is kept, and asks first. Without a terminal or --yes, it only prints the list.
     """
@@ -228,6 +240,20 @@ def _describe(report: StartReport) -> list[str]:
     lines += [
         output.clean(f"{name} waits for you in its pane: {question}") for name, question in report.dialogs.items()
     ]
+    return lines
+
+
+def _describe_leftovers(leftovers: Leftovers) -> list[str]:
+    sections = {
+        "Ended what the agents had started:": leftovers.ended,
+        "Still running in their worktrees:": leftovers.running,
+    }
+    lines = []
+    for heading, processes in sections.items():
+        if processes:
+            lines.append(heading)
+        for process in processes:
+            lines.append(f"  {process.pid:<7} {output.clean(output.cut(' '.join(process.words).strip(), 70))}")
     return lines
 
 

@@ -1,6 +1,7 @@
 """`postroom team clean`: list what agents have left in a clone, ask, and say what was removed."""
 
 import sys
+from collections.abc import Sequence
 from dataclasses import asdict
 
 import click
@@ -16,6 +17,9 @@ from postroom.terminal.launching.agent import uses_local_daemon
 from postroom.terminal.launching.consent import CONSENT_FILE
 from postroom.terminal.team.cleaning.removal import CleanReport, clean_clone
 from postroom.terminal.team.cleaning.survey import Leftover, survey_clone
+from postroom.terminal.team.ending import Waiting, end_team, list_ending
+from postroom.terminal.team.moving import follow_move
+from postroom.terminal.team.record import find_team
 from postroom.terminal.worktrees.provenance import read_records
 
 
@@ -23,10 +27,12 @@ def clean_up(checkout: Repository, *, yes: bool) -> None:
     clone = Repository(checkout.main_folder)
     try:
         _start_daemon(clone)
+        follow_move(clone)
+        ending = _list_ending(clone)
         if yes:
-            _report(clean_clone(clone, data_folder()))
+            _end_and_report(clone, clean_clone(clone, data_folder()), ending)
         else:
-            _list_and_ask(clone)
+            _list_and_ask(clone, ending)
     except GitError as error:
         raise Unavailable(f"cannot clean {clone.folder}: {error}", hint="git worktree list") from None
 
@@ -39,29 +45,43 @@ def _start_daemon(clone: Repository) -> None:
         say(message)
 
 
-def _list_and_ask(clone: Repository) -> None:
+def _list_ending(clone: Repository) -> list[Waiting]:
+    try:
+        return list_ending(find_team(clone.folder))
+    except PostroomError:  # the survey then keeps everything, and says why
+        return []
+
+
+def _list_and_ask(clone: Repository, ending: list[Waiting]) -> None:
     survey = survey_clone(clone, data_folder())
     removable = [leftover for leftover in survey.leftovers if not leftover.reason]
     kept = [leftover for leftover in survey.leftovers if leftover.reason]
-    _print(CleanReport(kept=kept, warnings=survey.warnings), removable)
-    if not removable:
+    _print(CleanReport(kept=kept, warnings=survey.warnings), removable, to_cancel=ending)
+    if not (removable or ending):
         return
     if output.as_json() or not sys.stdin.isatty():
         output.next_steps("postroom team clean --yes")
-    elif click.confirm("Remove what is merged?", err=True):
+    elif click.confirm("Cancel that, and remove what is merged?" if ending else "Remove what is merged?", err=True):
         report = clean_clone(clone, data_folder(), agreed=removable)
         report.kept = [leftover for leftover in report.kept if leftover not in kept]
         report.warnings = [warning for warning in report.warnings if warning not in survey.warnings]
-        _report(report)
+        _end_and_report(clone, report, ending)
 
 
-def _report(report: CleanReport) -> None:
-    _print(report, removable=[])
+def _end_and_report(clone: Repository, report: CleanReport, ending: list[Waiting]) -> None:
+    """The daemon's part comes last, since on a full disk it needs the space that the removal frees."""
+    cancelled = []
+    try:
+        cancelled = end_team(clone.folder, ending) if ending else []
+    finally:
+        _print(report, removable=[], cancelled=cancelled)
     if report.failed:
         raise PostroomError("not everything could be removed", hint="repair that, and repeat: postroom team clean")
 
 
-def _print(report: CleanReport, removable: list[Leftover]) -> None:
+def _print(
+    report: CleanReport, removable: list[Leftover], to_cancel: Sequence[Waiting] = (), cancelled: Sequence[Waiting] = ()
+) -> None:
     for warning in report.warnings:
         warn(printable(warning))
     sections = {
@@ -74,13 +94,21 @@ def _print(report: CleanReport, removable: list[Leftover]) -> None:
     for heading, leftovers in sections.items():
         if leftovers:
             lines += [heading, *_describe(leftovers)]
-    if not (removable or report.removed or report.failed):
+    for heading, waiting in {"Not begun or read, and ends with the team:": to_cancel, "Cancelled:": cancelled}.items():
+        if waiting:
+            lines += [heading, *map(_describe_waiting, waiting)]
+    if not (removable or report.removed or report.failed or to_cancel or cancelled):
         lines.append("There is nothing to remove.")
     if report.databases:
         names = ", ".join(report.databases)
         lines.append(f"The databases that --prepare has made are not dropped. For them, {{name}} was {names}.")
     data = asdict(report) | {"removable": [asdict(leftover) for leftover in removable]}
+    data |= {"to_cancel": list(map(asdict, to_cancel)), "cancelled": list(map(asdict, cancelled))}
     output.answer(data, "\n".join(map(printable, lines)))
+
+
+def _describe_waiting(waiting: Waiting) -> str:
+    return f"  {waiting.kind:<8} {output.short(waiting.id)} {output.cut(output.clean(waiting.text), 80)}"
 
 
 def _describe(leftovers: list[Leftover]) -> list[str]:

@@ -13,6 +13,7 @@ from urllib.parse import quote, urlencode
 
 from postroom.core.process import Process, inspection_errors, lineage, read_directory, read_environment, read_process
 from postroom.core.repository import find_repository, find_root, repository_name
+from postroom.core.teams import read_team_id
 
 STILL_RUNNING = "postroom/running"
 """In the `_meta` of a tool's result: the same call has to be repeated."""
@@ -55,6 +56,7 @@ def headers() -> dict[str, str]:
     ids, directory, name = identify(os.getppid(), os.getcwd(), os.environ)
     said = {"postroom-ids": ",".join(ids), "postroom-directory": directory, "postroom-program": name}
     said["postroom-repository"] = find_repository(directory, or_folder=bool(name or started_by))
+    said["postroom-team"] = read_team_id(find_root(Path(directory)))
     if ids and not name and not started_by and (own := read_process(os.getpid())):
         said["postroom-process"] = own.id  # only the environment names an agent: the daemon checks the ancestry
     return {key: quote(value, safe="/:,@ ") for key, value in said.items() if value}

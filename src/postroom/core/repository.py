@@ -62,7 +62,7 @@ def find_repository(directory: str, *, or_folder: bool) -> str:
 def repository_name(root: Path) -> str:
     """Return the name of a checkout or git directory: `postroom.repository`, its remote, or else `MACHINE/PATH`."""
     for _ in range(MAX_LOCAL_REMOTES):
-        git_dir = _find_common_dir(root)
+        git_dir = find_common_dir(root)
         root = git_dir.parent if git_dir.name == ".git" else git_dir
         config = _read_config(git_dir / "config")
         if name := config.get("postroom.repository"):
@@ -97,7 +97,7 @@ def find_root(path: Path) -> Path:
     return next((folder for folder in (path, *path.parents) if os.path.exists(folder / ".git")), Path("/"))
 
 
-def _find_common_dir(root: Path) -> Path:
+def find_common_dir(root: Path) -> Path:
     git_dir = root / ".git"
     if not os.path.isdir(git_dir):  # a worktree, a submodule or a bare repository
         git_dir = root / _read(git_dir).removeprefix("gitdir: ")

@@ -13,6 +13,7 @@ from postroom.core.db import Database
 from postroom.git.merge_command import write_merge_command
 from postroom.git.plan_result import find_tip
 from postroom.mail.identity.service import Agents, LocatePane
+from postroom.mail.identity.teams import ListRosters
 from postroom.mail.messages.service import Messages
 from postroom.queue.checks.service import CheckedAttempts, Checks
 from postroom.queue.plans.service import Plans, StepBriefing
@@ -40,10 +41,14 @@ class CoreServices:
     """Agents, their mail, and the work queue."""
 
     def __init__(
-        self, database: Database, locate_pane: LocatePane | None = None, propose_for_run: Propose | None = None
+        self,
+        database: Database,
+        locate_pane: LocatePane | None = None,
+        propose_for_run: Propose | None = None,
+        list_rosters: ListRosters = list,
     ) -> None:
         self.database = database
-        self.agents = Agents(database, locate_pane)
+        self.agents = Agents(database, locate_pane, list_rosters)
         self.messages = Messages(database, self.agents)
         self.checked_attempts = CheckedAttempts(database, propose_for_run)
         self.todos = Todos(

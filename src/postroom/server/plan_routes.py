@@ -12,6 +12,7 @@ from postroom.core.http.services import services_of
 from postroom.core.plans import PlanPull, PlanStart
 from postroom.core.version import find_mismatch
 from postroom.errors import Conflict
+from postroom.queue.plans.model import FolderMoves
 from postroom.queue.plans.service import Plans
 
 router = APIRouter(prefix="/v1/plans", route_class=StrictRoute)
@@ -24,6 +25,12 @@ async def _plans(request: Request, caller: Caller, caller_version: CallerVersion
 
 
 Service = Annotated[Plans, Depends(_plans)]
+
+
+@router.post("/moves", status_code=204)
+async def record_moves(moves: FolderMoves, plans: Service, caller: Caller) -> None:
+    """Replace the folders that plans and their work name. Called when a team's clone has moved."""
+    await plans.move_folders(caller, moves.folders)
 
 
 @router.put("/{id}/start")

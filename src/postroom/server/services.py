@@ -57,6 +57,7 @@ from postroom.server.settings_watcher import SettingsWatcher
 from postroom.sources.polling.service import Polling
 from postroom.sources.registry import Sources
 from postroom.sources.service import Webhooks
+from postroom.terminal.team.record import list_rosters
 from postroom.unattended.issues.destinations import fetching
 from postroom.unattended.issues.ledger.service import Board
 from postroom.unattended.issues.ledger.store import Ledger
@@ -80,7 +81,12 @@ class Services(CoreServices):
         self, database: Database, settings: Settings, programs: list[Program], collaborators: Collaborators
     ) -> None:
         # The runners are built on the queue and on `Auth`, which therefore look them up at each call.
-        super().__init__(database, tmux.locate, lambda caller, outcome: self.runners.reports.propose(caller, outcome))
+        super().__init__(
+            database,
+            tmux.locate,
+            lambda caller, outcome: self.runners.reports.propose(caller, outcome),
+            partial(list_rosters, settings.data),
+        )
         name = f"{local_reach()}:{settings.data.resolve()}"
         self.settings = settings
         self.port = settings.port

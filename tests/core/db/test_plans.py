@@ -45,7 +45,7 @@ async def test_plans_for_a_small_table_do_not_outlast_a_burst(database_url, monk
 
 @on_postgresql
 async def test_the_tick_reads_no_waiting_todo_before_the_table_is_analyzed(database_url):
-    values = {"embedded": False, "gone": ["anna"], "limit": 1000}
+    values = {"embedded": False, "gone": ["anna"], "stopped": [], "limit": 1000}
     names = [f"todos.{name}" for name in ("make_available", "release_followers", "renew", "give_back", "expire")]
 
     async def work(tx):

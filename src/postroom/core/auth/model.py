@@ -50,6 +50,8 @@ class Caller:
     """The id of its token. Unlike the name, it is never given to another token."""
     repository: str | None = None
     """The repository from which it says that it calls."""
+    team_id: str | None = None
+    """The team of the clone from which it says that it calls. It only decides whom a name means."""
     checkout: Checkout | None = None
     """Where it says that its work is. Commands and agent programs send that with a completion."""
 

@@ -99,6 +99,7 @@ class Origin(NamedTuple):
     inherited_from: str | None = None
     """The agent whose pane the caller has only inherited."""
     repository: str | None = None
+    team_id: str | None = None
 
 
 NOWHERE = Origin()
@@ -137,6 +138,8 @@ class AgentView(Agent):
     queues: list[str] = field(default_factory=list)
     is_running: bool = False
     """Whether it has a process that has not ended. A further program with its name would get another one."""
+    is_stopped: bool = False
+    """Whether it is away because its team was stopped."""
 
     @property
     def state(self) -> str:

@@ -37,7 +37,8 @@ async def identify(request: Request) -> model.Caller:
         return caller
     origin = await _own_origin(request)
     name = await (await _agents(request)).identify(caller, origin)
-    return replace(caller, name=name, repository=origin.repository, checkout=_read_checkout(request))
+    checkout = _read_checkout(request)
+    return replace(caller, name=name, repository=origin.repository, team_id=origin.team_id, checkout=checkout)
 
 
 def _read_checkout(request: Request) -> Checkout | None:
@@ -70,7 +71,12 @@ def _origin(headers: dict[str, str]) -> Origin:
     valid = tuple(canonical_id(id) for id in ids.split(",") if ID.fullmatch(id))
     repository = printable(headers["repository"][:MAX_REPOSITORY]) if headers.get("repository") else None
     return Origin(
-        ids=valid, name=name or None, program=program or None, directory=directory or None, repository=repository
+        ids=valid,
+        name=name or None,
+        program=program or None,
+        directory=directory or None,
+        repository=repository,
+        team_id=headers.get("team"),
     )
 
 

@@ -18,6 +18,7 @@ from postroom.mail.identity.ancestry import acts_for, find_launcher
 from postroom.mail.identity.gita import find_repositories
 from postroom.mail.identity.model import NOWHERE, Address, Agent, AgentView, Attachment, Origin, find_branch
 from postroom.mail.identity.store import AgentStore
+from postroom.mail.identity.teams import ListRosters, Teams
 
 ALIVE_MS = 60_000
 """An agent is alive if it was seen in this time."""
@@ -31,9 +32,10 @@ LocatePane = Callable[[str, str], Awaitable[Address]]
 class Agents:
     """All agents. Each one has the same name on all ways."""
 
-    def __init__(self, db: Database, locate_pane: LocatePane | None = None) -> None:
+    def __init__(self, db: Database, locate_pane: LocatePane | None = None, list_rosters: ListRosters = list) -> None:
         self.db = db
         self.store = AgentStore(db)
+        self.teams = Teams(self.store, list_rosters)
         self._locate_pane = locate_pane
         self.gone: set[str] = set()
         """Agents that were seen to go. The queue gives back what they held, and removes them here."""
@@ -197,7 +199,7 @@ class Agents:
 
     async def detach(self, caller: Caller, name: str) -> None:
         """End an attachment. What is sent to the agent waits until it is attached again, or fetches it."""
-        agent = await self.get(await self.resolve(caller, name))
+        agent = await self.get(await self.resolve(caller, await self.teams.resolve(caller, name)))
         if await self.store.detach(agent.name):
             self.leave(agent.name)
 
@@ -262,8 +264,10 @@ class Agents:
         subscriptions = await self.store.subscriptions()
         awaited = {wait.sender: wait.recipient for wait in await self.store.reply_waits()}
         running = {name for id, name, is_idle in await self.store.processes() if not _has_ended(id, is_idle)}
+        stopped = await self.teams.list_stopped()
         for agent in agents:
             agent.is_running = agent.name in running
+            agent.is_stopped = agent.name in stopped and not agent.is_running
             agent.check_progress = await self.store.describe_checks(caller, agent.name) if agent.check else []
             if agent.name in awaited:
                 agent.awaits = f"a reply from {awaited[agent.name]}"

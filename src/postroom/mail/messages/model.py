@@ -35,7 +35,7 @@ class Message:
     """Of what a repeated request must match."""
     sender: str
     recipient: str | None
-    """As the sender wrote it. None for a channel's message."""
+    """As the sender wrote it, or the member that this means in the sender's team. None for a channel's message."""
     channel: str | None
     kind: str
     priority: Place

@@ -61,12 +61,21 @@ class Messages:
         author = replace(caller, name=await self.agents.resolve(caller, new.sender)) if new.sender else caller
         if new.reply_to:
             new = new.model_copy(update={"reply_to": await self._find_question(author, new.reply_to)})
+        if new.recipient and (recipient := await self._find_recipient(author, new)) != new.recipient:
+            new = new.model_copy(update={"recipient": recipient})
         sender = new.sender or caller.name
         if caller.role == "admin" and sender == caller.token and new.recipient:  # a person
             await self.resume(new.recipient)
         sent = await self.send_one((new, caller.name, self._is_endless(sender, new.recipient)))
         self.sent[caller.token] += not sent.deduplicated
         return replace(sent, warning=await self._warning(sent))
+
+    async def _find_recipient(self, author: Caller, new: NewMessage) -> str:
+        """An answer goes to who has asked, even if the author's team has a member who is called the same."""
+        name = str(new.recipient)
+        if new.reply_to and any(question.sender == name for question in await self.store.get(new.reply_to)):
+            return name
+        return await self.agents.teams.resolve(author, name)
 
     async def resume(self, agent: str) -> None:
         """Let an agent and others answer each other again, since a person has spoken to it."""
@@ -216,6 +225,8 @@ class Messages:
         """Return messages, newest first. Who is no admin sees its own."""
         if caller.role != "admin":
             wanted = wanted.model_copy(update={"agent": caller.name})
+        elif wanted.agent:
+            wanted = wanted.model_copy(update={"agent": await self.agents.teams.resolve(caller, wanted.agent)})
         messages = await self.store.find(wanted.model_copy(update={"limit": wanted.limit + 1}))
         return await self._page(messages, wanted.limit)
 
@@ -290,7 +301,9 @@ class Messages:
 
     async def _inbox(self, caller: Caller, agent: str | None, reads_only: bool) -> str:
         """Return the name of an inbox; raise Conflict if its messages go to somebody else's place."""
-        name = caller.name if agent is None else await self.agents.resolve(caller, agent)
+        name = caller.name
+        if agent is not None:
+            name = await self.agents.resolve(caller, await self.agents.teams.resolve(caller, agent))
         if name != caller.name and caller.role != "admin" and not await self.agents.store.owner(name):
             await self.agents.store.use(name, caller.token, NOWHERE)  # or a wait would get the next owner's mail
         if name != caller.name and not reads_only:
@@ -319,6 +332,8 @@ class Messages:
         if receipt.message.recipient:
             agent = await self.agents.get(receipt.deliveries[0].agent)
             fetches = agent.endpoint_id is None or agent.adapter is None
+            if agent.is_away and agent.name in await self.agents.teams.list_stopped():
+                return f"{agent.name} is stopped: the message waits for `postroom team start`"
             if fetches and (agent.seen_at or 0) < receipt.message.created_at - ALIVE_MS:
                 lately = "lately" if agent.seen_at else "yet"
                 return f"nobody has used the name {agent.name} {lately}: the message waits"

@@ -246,10 +246,12 @@ class Checkers:
 
     async def _remove(self, checker: Checker) -> None:
         """Forget the checker of a program that has ended, and give back the todos that were kept for a verdict."""
+        stopped = await self._todos.agents.teams.list_stopped()
 
         async def remove(tx: TodoTransaction) -> list[Row]:
             for todo_id, lease_id, agent in await CheckStore(tx).remove_checker(checker.id):
-                outcome = Abandoned(id=todo_id, lease_id=lease_id, outcome="released", note=f"{agent} has gone")
+                note = f"{agent} was stopped" if agent in stopped else f"{agent} has gone"
+                outcome = Abandoned(id=todo_id, lease_id=lease_id, outcome="released", note=note)
                 await TodoChanges(self._todos, tx).end_attempt(outcome)
             await CheckStore(tx).void_leases(checker.id)
             return await CheckStore(tx).withdraw()

@@ -26,6 +26,7 @@ Ref = Annotated[
     Line, BeforeValidator(lambda ref: str(ref) if type(ref) is int else ref, json_schema_input_type=Line | int)
 ]
 Task = Annotated[str, Field(min_length=1, max_length=65_536), BeforeValidator(clean)]
+Folder = Annotated[str, Field(pattern=r"^/[^\x00]+$", max_length=4096)]
 
 
 class NewStep(NewTodo):
@@ -62,6 +63,12 @@ class NewPlan(Input):
     task: Annotated[Task, Field(description="What the whole plan is for.")] | None = None
     requirements: Annotated[Requirements, Field(description="Numbered from 1, before those of the steps.")] = ()
     start: Annotated[PlanStart, Field(description="Internal: set by `postroom team start`.")] | None = None
+
+
+class FolderMoves(Input):
+    """Checkouts that have moved."""
+
+    folders: Annotated[dict[Folder, Folder], Field(max_length=1000, description="The new path for each old one.")]
 
 
 class NewSteps(Input):

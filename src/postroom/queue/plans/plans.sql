@@ -67,6 +67,18 @@ where id = :id;
 update plans set start = :start
 where id = :id and start is null;
 
+-- name: move_plans
+update plans set start = replace(start, :old, :new), checkout = replace(checkout, :old, :new)
+where start <> replace(start, :old, :new) or checkout <> replace(checkout, :old, :new);
+
+-- name: move_work
+update todos set work = replace(work, :old, :new)
+where work <> replace(work, :old, :new);
+
+-- name: move_checks
+update checks set answer = replace(answer, :old, :new)
+where answer <> replace(answer, :old, :new);
+
 -- name: set_pull_request
 update plans set pull_request = :pull_request
 where id = :id;

@@ -119,6 +119,18 @@ class Plans:
         await self.todos.db.run("plans.set_pull_request", id=stored.id, pull_request=dump(pull_request))
         self.todos.db.signals.publish([Change(f"todos:{queue}") for queue in stored.queues])
 
+    async def move_folders(self, caller: Caller, moves: Mapping[str, str]) -> None:
+        """Replace these paths wherever one is a whole value in the stored JSON, which may or may not escape them."""
+        caller.check_admin()
+
+        async def move(tx: TodoTransaction) -> None:
+            for old, new in moves.items():
+                for spelling in {json.dumps(old), json.dumps(old, ensure_ascii=False)}:
+                    for statement in ("plans.move_plans", "plans.move_work", "plans.move_checks"):
+                        await tx.run(statement, old=spelling, new=json.dumps(new))
+
+        await self.todos.transaction(move, LIMIT_S)
+
     async def get(self, caller: Caller, id: str) -> Plan:
         """Return a plan by its id or that of a step. For any other todo, return those that are linked with it."""
         if not id.startswith("pl_"):

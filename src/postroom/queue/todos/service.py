@@ -1,6 +1,6 @@
 """What the work queue does: who may do what in which state, and who is woken by it."""
 
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -83,6 +83,7 @@ class Todos:
 
         The results may be abridged.
         """
+        self._resolve_assignees(draft.todo for draft in drafts)
         store, rows = TodoStore(tx), [draft.row() for draft in drafts]
         results = await (store.upsert(rows) if replace else store.create(rows))
         created = [each.todo for each in results if each.is_inserted]
@@ -92,6 +93,11 @@ class Todos:
             await self._link(tx, [draft.todo for draft in drafts], results)
         tx.created += [each.todo for each in results if each.is_inserted]
         return results
+
+    def _resolve_assignees(self, new: Iterable[NewTodo]) -> None:
+        for todo in new:
+            if todo.assignee:
+                todo.assignee = self.agents.teams.resolve_assignee(todo.queue, todo.assignee)
 
     async def _link(self, tx: TodoTransaction, new: Sequence[NewTodo], results: Sequence[Created]) -> None:
         """Store dependencies, and update the results whose predecessors have finished already."""
@@ -121,6 +127,7 @@ class Todos:
             new = [todo.including_revised() for todo in new]
         await self.check_new(caller, new)
         await self.add_queues(names)
+        self._resolve_assignees(new)
         drafts = [
             Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id, repository=caller.repository)
             for todo in new
@@ -298,7 +305,12 @@ class Todos:
     async def assign(self, caller: Caller, id: str, agent: str) -> Todo:
         """Let only this agent claim an unfinished todo from now on, or anybody if it is empty."""
         id = await self.check_creator(caller, id)
+        agent = await self._resolve_assignee(id, agent)
         return await self.after_change(caller, id, await self.store.change("assign", id, agent=agent), "be assigned")
+
+    async def _resolve_assignee(self, id: str, name: str) -> str:
+        todos = await self.store.get_all([id])
+        return self.agents.teams.resolve_assignee(todos[0].queue, name) if todos else name
 
     async def update(self, caller: Caller, id: str, changes: Changes, *, updated_at: int | None = None) -> Todo:
         """Update a pending todo. If it has requirements, they follow the checklist in its payload.
@@ -306,6 +318,8 @@ class Todos:
         With `updated_at`, refuse if the todo has changed since.
         """
         id = await self.check_creator(caller, id)
+        if changes.assignee:
+            changes = changes.model_copy(update={"assignee": await self._resolve_assignee(id, changes.assignee)})
 
         async def update(tx: Transaction) -> bool:
             store = TodoStore(tx)
@@ -339,6 +353,10 @@ class Todos:
     async def find(self, caller: Caller, wanted: TodoFilter) -> Page:
         """Return todos without payload and result, newest first."""
         queues = [name for name in ([wanted.queue] if wanted.queue else self.queues.known) if caller.may_use(name)]
+        if wanted.assignee and wanted.queue:
+            wanted.assignee = self.agents.teams.resolve_assignee(wanted.queue, wanted.assignee)
+        elif wanted.assignee:
+            wanted.assignee = await self.agents.teams.resolve(caller, wanted.assignee)
         todos = await self.store.find(queues, wanted)
         return Page(todos, next_cursor=todos[-1].id if len(todos) == wanted.limit else None)
 

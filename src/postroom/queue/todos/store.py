@@ -280,9 +280,10 @@ class TodoStore:
         """Return the ids of the owner's todos that are being checked, or whose steps are still under way."""
         return {id for (id,) in await self.db.run("holders.awaiting_steps_or_check", owner=owner)}
 
-    async def give_back(self, gone: Collection[str]) -> list[Row]:
+    async def give_back(self, gone: Collection[str], stopped: Collection[str] = ()) -> list[Row]:
         """Take all todos from agents that have gone, and return them."""
-        return await self._end("released", await self.db.run("todos.give_back", gone=gone), cause="exit")
+        rows = await self.db.run("todos.give_back", gone=gone, stopped=stopped)
+        return await self._end("released", rows, cause="exit")
 
     async def remind(self) -> list[tuple[str, str]]:
         """Give ten minutes more to agents that hold a todo and do nothing, once; return each todo's id and owner."""

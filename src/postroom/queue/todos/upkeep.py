@@ -43,13 +43,14 @@ class Upkeep:
 
     async def _end_some_leases(self, gone: set[str], longest_gap_ms: float, embedded: bool) -> bool:
         """Return whether agents that have gone may hold more."""
+        stopped = await self.agents.teams.list_stopped() if gone else set()
 
         async def end(tx: TodoTransaction) -> tuple[list[Row], list[Row], list[Change]]:
             store = TodoStore(tx)
             if not embedded:
                 await store.move_leases(longest_gap_ms)
             await store.renew()
-            released = await store.give_back(gone)
+            released = await store.give_back(gone, stopped)
             reminders = [] if embedded else await _remind(tx)
             expired = await store.expire(embedded)
             await self.transitions.report_rows(tx, released + expired)

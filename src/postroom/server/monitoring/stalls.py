@@ -39,8 +39,9 @@ async def explain_wait(db: Database, todo_id: str, queue: str) -> list[str]:
 
 async def find_stalled_agents(db: Database, data: Path) -> list[Problem]:
     """Return the agents that have gone with work left for them, leave their work unclaimed, or are idle with it."""
-    rows = await db.run("stalls.agents", idle_ms=IDLE_HOLDER_MS)
-    teams = await asyncio.to_thread(list_teams, data) if rows else []
+    teams = await asyncio.to_thread(list_teams, data)
+    stopped = [member.name for team in teams if team.is_stopped for member in team.members]
+    rows = await db.run("stalls.agents", idle_ms=IDLE_HOLDER_MS, stopped=stopped)
     restore_commands = {member.name: team.restore_command for team in teams for member in team.members}
     problems = []
     for name, what, why, since, fix, before_restoring in rows:

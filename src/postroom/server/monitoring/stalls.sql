@@ -21,7 +21,7 @@ order by takers.name;
 
 -- name: agents
 -- Who, what, why, since when, and what helps. The last column leads up to the command that restores an agent's team.
-select name, name || ' has gone, and work waits for it', title, seen_at,
+select name, name || case when name {in stopped} then ' is stopped' else ' has gone' end || ', and work waits for it', title, seen_at,
        'start ' || name || ' again with the same command, so that it keeps its folder and its check', ''
 from (
   select *, (select title from todos where assignee = name and {todos.claimable} order by assignee, queue limit 1) as title

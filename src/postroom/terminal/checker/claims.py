@@ -45,6 +45,11 @@ class ClaimLog:
             if int(file.stem) / 1e9 < time.time() - KEEP_S:
                 file.unlink(missing_ok=True)
 
+    def move_to(self, other: "ClaimLog") -> None:
+        if self._folder.exists():
+            other.delete()  # an earlier worktree had that path
+            self._folder.rename(other._folder)
+
     def delete(self) -> None:
         delete(self._folder.resolve())
 

@@ -6,14 +6,17 @@ import os
 import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Literal
 
+from postroom.checking.verify.environment.relocation import Relocation
 from postroom.core.data_folder import data_folder
 from postroom.core.file_locks import exclusively
 from postroom.core.files import write_atomically
-from postroom.core.repository import find_root
+from postroom.core.process import find_process
+from postroom.core.repository import find_root, repository_name
+from postroom.core.teams import Roster, find_id_file, read_team_id
 from postroom.errors import Invalid
 
 Conversation = Literal["first", "resumed", "new"]
@@ -35,6 +38,18 @@ class TeamOptions:
     allow: list[str] = field(default_factory=list)
     no_sandbox: bool = False
 
+    def relocate(self, relocation: Relocation) -> "TeamOptions":
+        move = relocation.in_text
+        return replace(
+            self,
+            commands=[list(map(move, command)) for command in self.commands],
+            check=move(self.check),
+            env=list(map(move, self.env)),
+            prepare=self.prepare and move(self.prepare),
+            directory=move(self.directory),
+            allow=list(map(move, self.allow)),
+        )
+
 
 @dataclass(kw_only=True)
 class Member:
@@ -51,6 +66,8 @@ class Member:
 class Team:
     """A lead and its workers."""
 
+    id: str
+    """The clone's git directory has it too, so the team is found after a move."""
     clone: str
     """The main folder of the clone."""
     options: TeamOptions
@@ -63,10 +80,12 @@ class Team:
     unsent_task: str = ""
     """A task that release 0.9 has stored here, and has not sent."""
     is_stopped: bool = False
-
-    @property
-    def id(self) -> str:
-        return _id_of(Path(self.clone))
+    is_removed: bool = False
+    """`team clean` has cancelled what waited for it, and it has not started since."""
+    repository: str = ""
+    """The name that the clone's repository had when the record was saved."""
+    moved_from: str = ""
+    """Where the clone was, until its worktrees and plans have followed it."""
 
     @property
     def lead(self) -> Member:
@@ -75,6 +94,9 @@ class Team:
     @property
     def restore_command(self) -> str:
         return f"cd {shlex.quote(self.clone)} && postroom team start"
+
+    def is_running(self) -> bool:
+        return any(find_process(member.process) for member in self.members)
 
     def save(self) -> None:
         file = _file_of(data_folder(), self.id)
@@ -85,22 +107,61 @@ class Team:
 @contextmanager
 def lock_team(clone: Path) -> Iterator[Team | None]:
     """Yield the team of a clone's main folder, as soon as no other command changes it."""
-    with exclusively(f"team-{_id_of(clone)}"):
-        yield find_team(clone)
+    with exclusively(f"team-{_hash_path(clone)}"):
+        team = find_team(clone)
+        if team and not team.moved_from:
+            team.repository = repository_name(clone)
+        if team and not read_team_id(clone):
+            with suppress(OSError):  # it is found by its path until then
+                _write_id(clone, team.id)
+        yield team
+
+
+def create_team(clone: Path, options: TeamOptions) -> Team:
+    """Return a new team, which is not saved yet. An id that has no record here may be another data folder's."""
+    id = read_team_id(clone)
+    if not id or _file_of(data_folder(), id).exists():
+        id = os.urandom(8).hex()
+        _write_id(clone, id)
+    return Team(id=id, clone=str(clone), options=options, repository=repository_name(clone))
 
 
 def find_team(clone: Path) -> Team | None:
+    """Return the team of a clone's main folder, with the paths that it has there."""
     file = _file_of(data_folder(), _id_of(clone))
-    return _read(file) if file.exists() else None
+    if not file.exists():
+        return None
+    team = _read(file)
+    if team.clone == str(clone):
+        return team
+    if _is_in_place(team) and not clone.samefile(team.clone):  # this is a copy of its clone
+        return None
+    team.options = team.options.relocate(Relocation.between({Path(team.clone): clone}))
+    team.moved_from = team.moved_from or team.clone
+    team.clone = str(clone)
+    return team
 
 
 def list_teams(data: Path) -> list[Team]:
     """Return the teams whose clones still exist, the one that was used last first."""
+    return [team for team in _read_all(data) if _is_in_place(team)]
+
+
+def list_rosters(data: Path) -> list[Roster]:
+    """Return who is in each team, also if its clone has just moved."""
+    rosters = []
+    for team in _read_all(data):
+        members = [member.name for member in team.members]
+        rosters.append(Roster(id=team.id, queue=team.queue, members=members, is_stopped=team.is_stopped))
+    return rosters
+
+
+def _read_all(data: Path) -> list[Team]:
     teams = []
     for file in sorted(data.glob("teams/*.json"), key=os.path.getmtime, reverse=True):
         with suppress(Invalid):  # a command for that team reports it
             teams.append(_read(file))
-    return [team for team in teams if os.path.isdir(team.clone)]
+    return teams
 
 
 def find_restore_command() -> str | None:
@@ -119,12 +180,27 @@ def _read(file: Path) -> Team:
         task = values.pop("task", None)
         if task and not task["is_sent"]:
             values["unsent_task"] = task["text"]
-        return Team(**values)
+        return Team(**values | {"id": file.stem})
     except (ValueError, TypeError, KeyError) as error:
         raise Invalid(f"{file} is not the record of a team: {error}", hint="repair or delete that file") from None
 
 
+def _is_in_place(team: Team) -> bool:
+    return os.path.isdir(team.clone) and _id_of(Path(team.clone)) == team.id
+
+
 def _id_of(clone: Path) -> str:
+    """Release 0.9 has stored a team under the hash of its path."""
+    return read_team_id(clone) or _hash_path(clone)
+
+
+def _write_id(clone: Path, id: str) -> None:
+    file = find_id_file(clone)
+    file.parent.mkdir(exist_ok=True)
+    write_atomically(file, id, durable=True)
+
+
+def _hash_path(clone: Path) -> str:
     return hashlib.sha256(os.fsencode(clone)).hexdigest()[:16]
 
 

@@ -8,6 +8,7 @@ from typing import Any
 from postroom.core.address import data_folder, find_daemon
 from postroom.core.file_locks import exclusively
 from postroom.core.request import call_anonymously
+from postroom.core.teams import TEAM_PREFIX
 from postroom.errors import Unauthenticated
 from postroom.terminal.team.record import Member, Team, list_teams
 
@@ -30,7 +31,7 @@ def register(team: Team) -> None:
         tokens = {token["name"] for token in ask_daemon("GET", "/v1/tokens")}
         _choose_names(team, tokens)
         team.save()
-    if not _has_valid_token(team):
+    if not has_valid_token(team):
         if team.queue in tokens:  # a start was killed before it had saved the secret
             ask_daemon("DELETE", f"/v1/tokens/{team.queue}")
         team.token = ask_daemon("POST", "/v1/tokens", {"name": team.queue, "queues": [team.queue]})["token"]
@@ -45,7 +46,7 @@ def _choose_names(team: Team, tokens: set[str]) -> None:
     if not team.queue:
         queues = {queue["name"] for queue in ask_daemon("GET", "/v1/queues")}
         project = re.sub(r"[^a-z0-9]+", "-", Path(team.clone).name.lower())[:40]
-        team.queue = _first_free(f"team-{project}".strip("-"), taken | queues)
+        team.queue = _first_free(f"{TEAM_PREFIX}-{project}".strip("-"), taken | queues)
     size = len(team.options.commands)
     own = {agent["name"] for agent in agents if team.queue in agent["queues"]}  # as of a worker that was left out
     del team.members[size:]
@@ -58,7 +59,7 @@ def _first_free(wish: str, taken: set[str]) -> str:
     return next(name for name in names if name not in taken)
 
 
-def _has_valid_token(team: Team) -> bool:
+def has_valid_token(team: Team) -> bool:
     try:
         return bool(team.token) and ask_as_team(team, "/v1/queues") is not None
     except Unauthenticated:  # it was revoked, or the database is new

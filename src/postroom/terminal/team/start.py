@@ -13,6 +13,7 @@ from postroom.terminal.checker.launch import MEMBER_VARIABLE
 from postroom.terminal.team import briefing
 from postroom.terminal.team.conversations import find_resume_command
 from postroom.terminal.team.launching import PANE_MODULE, PaneLaunch, launch_panes
+from postroom.terminal.team.processes import TEAM_VARIABLE
 from postroom.terminal.team.record import Member, Team, TeamOptions
 from postroom.terminal.team.registration import ask_daemon
 from postroom.terminal.team.stop import end_programs, wait_for_end
@@ -124,7 +125,7 @@ class TeamStart:
             launches[name] = PaneLaunch(
                 arguments=list_run_arguments(team.options, name, team.queue, resume_command or self._commands[name]),
                 directory=team.options.directory,
-                variables=os.environ | {"POSTROOM_TOKEN": team.token, MEMBER_VARIABLE: "1"},
+                variables=os.environ | {"POSTROOM_TOKEN": team.token, MEMBER_VARIABLE: "1", TEAM_VARIABLE: team.id},
                 checks_start=member is team.lead,
             )
         team.is_stopped = False

@@ -43,10 +43,17 @@ def end_programs(ids: list[str]) -> None:
         raise TooSlow("an agent program has not ended", hint=f"ps -f -p {','.join(left)}")
 
 
+def find_worktrees(team: Team) -> set[Path]:
+    """Return the members' worktrees. After a move of the clone, git cannot use them yet."""
+    if team.moved_from:
+        return set()
+    clone = Repository(team.clone)
+    return {folder for member in team.members if (folder := find_worktree(clone, member.name))}
+
+
 def _list_checkers(team: Team) -> list[str]:
     """Return the ids of the checkers in the team's worktrees. Each ends a moment after its program."""
-    clone = Repository(team.clone)
-    worktrees = {find_worktree(clone, member.name) for member in team.members}
+    worktrees = find_worktrees(team)
     ids = []
     for pid in psutil.pids():
         directory = Path(read_directory(pid) or "/")

@@ -96,7 +96,7 @@ class Window:
         return _find_own_socket() == self.socket and _run(command[1:]).returncode == 0
 
     def _open_window(self, command: Sequence[str], title: str) -> str:
-        settings = []
+        settings: list[str] = []
         if _find_own_socket():
             opening = ["new-window", "-d"]
         else:

@@ -67,6 +67,12 @@ class Ledger:
         with self._lock:
             self._write(self.read() | {entry: is_whole})
 
+    def move_to(self, other: "Ledger") -> None:
+        """Let another owner drop these databases."""
+        for entry, is_whole in self.read().items():
+            other.record(entry, is_whole=is_whole)
+        self._write({})
+
     def drop(self, session: "Session", entry: Entry) -> None:
         """Drop a database if it is recorded."""
         with self._lock:

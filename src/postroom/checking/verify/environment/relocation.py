@@ -13,6 +13,8 @@ from pathlib import Path
 from typing import BinaryIO
 from urllib.parse import quote
 
+from postroom.core.files import write_atomically
+
 MAX_TEXT_BYTES = 16 * 1024 * 1024
 """The path stands in `.pth` files, the first lines of scripts, pnpm's shims, and the files of build tools."""
 _SAMPLE_BYTES = 16 * 1024
@@ -38,6 +40,30 @@ class Relocation:
         paths = sorted(self._replacements, key=len, reverse=True)  # a worktree may be inside its clone
         alternatives = b"|".join(map(re.escape, paths))
         self._pattern = re.compile(rb"(?<![\w.-])(?:%s)(?![\w.+@~\x80-\xff-])" % alternatives)
+
+    @classmethod
+    def between(cls, moves: Mapping[Path, Path]) -> "Relocation":
+        """Return the relocation for folders that have moved, given by their old paths."""
+        return cls((), Path("/"), {str(new): old for old, new in moves.items()})
+
+    def rewrite(self, path: Path) -> None:
+        """Replace the paths in a link, a text file, or all those below a folder. Files keep their modes and times."""
+        status = path.lstat()
+        if stat.S_ISDIR(status.st_mode):
+            for child in path.iterdir():
+                self.rewrite(child)
+        elif stat.S_ISLNK(status.st_mode):
+            link = os.readlink(path)
+            if self.in_text(link) != link:
+                path.unlink()
+                path.symlink_to(self.in_text(link))
+                os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns), follow_symlinks=False)
+        elif stat.S_ISREG(status.st_mode):
+            with open(path, "rb", buffering=0) as file:
+                content = file.read() if _may_be_text(file, status.st_size) else b""
+            if (moved := self._in_bytes(content)) != content:
+                write_atomically(path, moved, mode=stat.S_IMODE(status.st_mode))
+                os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
 
     def in_text(self, text: str) -> str:
         return os.fsdecode(self._in_bytes(os.fsencode(text)))

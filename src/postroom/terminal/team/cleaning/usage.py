@@ -11,6 +11,7 @@ import psutil
 from postroom.core.process import read_directory
 from postroom.core.version import require_same_daemon
 from postroom.errors import NotFound, PostroomError
+from postroom.terminal.team.ending import list_ending
 from postroom.terminal.team.record import Team
 from postroom.terminal.team.registration import ask_daemon
 
@@ -47,8 +48,10 @@ def read_usage(team: Team | None, todo_ids: Collection[str]) -> Usage:
                 usage.folders[Path(agent["directory"])] = f"{agent['name']} is running there"
                 if team and any(member.name == agent["name"] for member in team.members):
                     usage.folders[Path(agent["directory"])] += " (to end it: postroom team stop)"
+        ending = {waiting.id for waiting in list_ending(team)}
         for plan in _list_open_plans(todo_ids):
-            _add_plan(usage, plan, team)
+            if plan["id"] not in ending:
+                _add_plan(usage, plan, team)
     except PostroomError as error:
         usage.unknown = f"an open plan may need it, and {error}"
         if error.hint:
