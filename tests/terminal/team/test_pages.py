@@ -87,3 +87,7 @@ async def test_a_message_from_the_page_arrives_in_its_members_pane(office, page)
     await expect(sent).to_contain_text("delivered")
     assert len(office.prompts("bob")) == 1
     assert office.prompts("ann") == []
+
+    await asyncio.to_thread(office.ask, "team", "stop")
+    await go_to(page, "Agents")
+    await expect(row_of(page, "bob")).to_contain_text("Stopped", timeout=PATIENCE_MS)
