@@ -1,11 +1,13 @@
 """The web pages, as a browser gets them."""
 
 import asyncio
+import html
 import os
 import re
 import socket
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -365,11 +367,13 @@ async def test_webhooks_are_tried_and_get_new_secrets(post: Post, anna: Client, 
 
 
 async def test_a_todo_is_created_and_edited_in_a_form(browser, anna):
-    [id] = re.findall(r'name="id" value="(.*?)"', await read(browser, "/new-todo"))
     form = {"title": "<b>Ship", "assignee": "", "priority": "", "format": "text", "payload": "3.10"}
+    locations = set()
     for _ in range(2):
-        answer = await browser.post("/new-todo", data=form | {"id": id, "queue": "q"}, headers=OWN)
-        assert answer.headers["location"] == f"/todos/{id}"
+        answer = await browser.post("/new-todo", data=form | {"nonce": "1", "queue": "q"}, headers=OWN)
+        locations.add(answer.headers["location"])
+    [location] = locations
+    id = location.removeprefix("/todos/")
     assert (await anna.get(id))["payload"] == "3.10"
     page = await read(browser, f"/todos/{id}/edit")
     assert "&lt;b&gt;Ship" in page
@@ -467,3 +471,36 @@ async def test_every_line_of_a_long_log_can_be_reached(post, browser, anna):
 def test_every_form_comes_from_the_macro_that_lets_it_act_once():
     with_forms = [file.name for file in (FOLDER / "templates").iterdir() if 'method="post"' in file.read_text()]
     assert with_forms == ["macros.html"]
+
+
+async def read_button(browser, path, name):
+    """Return the fields that a button would send."""
+    forms = re.findall("<form .*?</form>", await read(browser, path), re.DOTALL)
+    [form] = [form for form in forms if f'<button name="{name}"' in form]
+    return {name: html.unescape(value) for name, value in re.findall('name="(.*?)" value="(.*?)"', form)}
+
+
+async def test_a_button_is_refused_if_its_target_has_changed_and_works_on_the_new_page(browser, anna):
+    async def check(path, name, change, reason):
+        form = await read_button(browser, path, name)
+        await change()
+        refusal = await browser.post(path, data=form, headers=OWN)
+        assert refusal.status_code == 409
+        assert reason in refusal.text
+        accepted = await browser.post(path, data=await read_button(browser, path, name), headers=OWN)
+        assert accepted.status_code == 303
+
+    async def kill_one():
+        await anna.fail(await anna.claim(await anna.create("q", "Doomed")), retry=False)
+
+    async def set_schedule(cron="@hourly"):
+        await anna.request("PUT", "/v1/schedules/s", {"queue": "q", "title": "Sweep", "cron": cron})
+
+    id = (await anna.create("q", "Harmless", trusted=False))["id"]
+    rewrite = partial(anna.request, "PATCH", f"/v1/todos/{id}", {"payload": "Something else"})
+    await check(f"/todos/{id}", "approve", rewrite, "has changed since you read it")
+    await check(f"/todos/{id}", "cancel", partial(anna.claim, id), "has claimed it meanwhile")
+    await kill_one()
+    await check("/", "retry", kill_one, "more todos have died")
+    await set_schedule("@daily")
+    await check("/schedules", "remove", set_schedule, "has changed meanwhile")

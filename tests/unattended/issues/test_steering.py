@@ -145,6 +145,8 @@ async def test_an_unread_message_does_not_undo_a_stop(talk, start, browser, anna
     await submit(browser, f"/runs/{run.id}/messages", WISH)
     await browser.post(f"/runs/{run.id}", headers=OWN)
     await wait_for_run(anna, run.todo_id)
+    late = await browser.post(f"/runs/{run.id}/messages", data={"text": "Also this", "seen": "working"}, headers=OWN)
+    assert "was stopped meanwhile" in late.text
     assert await finish(talk) == ["Fix the cart"]
     assert "was not read" in await read(browser, f"/runs/{run.id}")
 

@@ -114,6 +114,10 @@ class Schedule:
     replaced: bool = False
     """Whether the request has replaced an earlier schedule of this name."""
 
+    @property
+    def summary(self) -> str:
+        return f"{self.name} in {self.queue}: {self.when}"
+
 
 @dataclass
 class SchedulePage:

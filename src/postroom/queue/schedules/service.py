@@ -107,10 +107,12 @@ class Schedules:
 
         return await self.todos.get(caller, str((await self._change(caller, name, run)).last_todo_id))
 
-    async def remove(self, caller: Caller, name: str) -> Schedule:
-        """Delete a schedule. Its todos stay."""
+    async def remove(self, caller: Caller, name: str, *, summary: str | None = None) -> Schedule:
+        """Delete a schedule; with `summary`, only if it still has that one. Its todos stay."""
 
         async def remove(tx: TodoTransaction, stored: Stored) -> None:
+            if summary is not None and summary != _show(stored).summary:
+                raise Conflict(f"the schedule {name} was not removed, since it has changed meanwhile")
             await tx.run("schedules.remove", name=name)
             await tx.run("schedules.end_series", name=name)
             stored.next_at = None

@@ -33,28 +33,37 @@ class Blocking:
             blocked = await self.transitions.apply(lambda tx: tx.run("blocking.require_approval", queues=queues))
             self.transitions.publish(blocked)
 
-    async def approve(self, caller: Caller, id: str, event_id: str | None = None) -> Todo:
+    async def approve(
+        self, caller: Caller, id: str, event_id: str | None = None, *, text_digest: str | None = None
+    ) -> Todo:
         """Trust a todo's text, and the fork's code in its work.
 
-        With `event_id`, refuse if a later event has replaced the text that the caller read.
+        With `event_id`, refuse if a later event has replaced the text that the caller read. With `text_digest`, refuse
+        if anything has.
         """
         caller.check_admin()
         todo = await self.todos.get(caller, id)
         id = todo.id
+        outdated = Conflict(f"the text of todo {id} has changed since you read it", hint=f"postroom todo show {id}")
+        if text_digest not in (None, todo.text_digest):
+            raise outdated
+        updated_at = todo.updated_at if text_digest else None
         if todo.work and todo.work.unapproved and not event_id:
             approved = replace(todo.work, unapproved=[])
             await self.db.run("blocking.approve_work", id=id, commit=todo.work.commit, work=approved.dump())
 
         async def approve(tx: TodoTransaction) -> bool:
             was_blocked = await tx.run("blocking.awaits_approval", id=id)
-            changed = await tx.run("blocking.approve", id=id, name=caller.name, event_id=event_id)
+            changed = await tx.run(
+                "blocking.approve", id=id, name=caller.name, event_id=event_id, updated_at=updated_at
+            )
             await self.transitions.report_rows(tx, changed if was_blocked else [])
             return bool(changed)
 
         changed = await self.todos.transaction(approve)
         todo = await self.todos.after_change(caller, id, changed, "be approved", lambda _: True)
         if not todo.trusted:
-            raise Conflict(f"the text of todo {id} has changed since you read it", hint=f"postroom todo show {id}")
+            raise outdated
         return todo
 
     async def answer(self, caller: Caller, id: str, answer: str, question: int | None = None) -> Todo:

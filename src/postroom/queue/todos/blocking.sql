@@ -84,6 +84,7 @@ set trusted = true, approved_by = :name, approved_at = {now}, updated_at = {now}
     available_at = case when blocked = 'approval' and subject is null then null else available_at end,
     blocked = case when blocked = 'approval' then case when subject is not null then 'subject' end else blocked end
 where id = :id and not trusted and (event_id = :event_id or cast(:event_id as text) is null)
+  and updated_at = coalesce(:updated_at, updated_at)
 returning id, queue;
 
 -- name: approve_work

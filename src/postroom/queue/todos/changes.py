@@ -86,7 +86,7 @@ class TodoChanges:
     async def approve(self, id: str, *, event_id: str | None, by: str) -> bool:
         """Trust a todo, if its text is still from this event."""
         was_blocked = await self.tx.run("blocking.awaits_approval", id=id)
-        changed = await self.tx.run("blocking.approve", id=id, name=by, event_id=event_id)
+        changed = await self.tx.run("blocking.approve", id=id, name=by, event_id=event_id, updated_at=None)
         return await self._report(changed, is_transition=bool(was_blocked))
 
     async def take_over(self, id: str, *, owner: str, claim_key: str, lease_s: int, note: str) -> bool:

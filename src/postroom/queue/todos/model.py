@@ -3,6 +3,7 @@
 Times are milliseconds since 1970 by the database's clock, and durations are seconds.
 """
 
+import hashlib
 from dataclasses import KW_ONLY, dataclass, replace
 from typing import Annotated, Any, Literal
 
@@ -212,6 +213,11 @@ class Todo:
     def thread(self) -> str:
         """The subject that its follow-ups share with it, also if it has none of its own."""
         return self.subject or f"todo:{self.id}"
+
+    @property
+    def text_digest(self) -> str:
+        """Differs whenever the title or the payload does."""
+        return hashlib.sha256(repr((self.title, self.payload)).encode()).hexdigest()[:32]
 
     @property
     def waits_for(self) -> str:

@@ -255,13 +255,22 @@ class Todos:
             raise Conflict(f"todo {id} cannot be retried: {successor} has taken its idempotency key")
         return await self.after_change(caller, id, False, "be retried", lambda todo: todo.state == "pending")
 
-    async def cancel(self, caller: Caller, id: str, reason: str = "") -> Todo:
-        """End a todo for good. Its owner learns so from a notice, or at the next heartbeat."""
+    async def cancel(self, caller: Caller, id: str, reason: str = "", *, claimed_at: int | None = None) -> Todo:
+        """End a todo for good. Its owner learns so from a notice, or at the next heartbeat.
+
+        With `claimed_at`, refuse if somebody works on it who has claimed it at another time.
+        """
         id = await self.check_creator(caller, id, allow_effect=True)
         note = f"cancelled by {caller.name}" + (f": {reason}" if reason else "")
-        changed = bool(
-            await self.transitions.apply(lambda tx: tx.run("todos.cancel", ids=[id], note=note, created_by=None))
-        )
+
+        async def cancel(tx: Transaction) -> list[Row]:
+            if claimed_at is not None:
+                for state, owner, last_claimed_at in await tx.run("todos.lock_claim", id=id):
+                    if state == "claimed" and last_claimed_at != claimed_at:
+                        raise Conflict(f"todo {id} was not cancelled, since {owner} has claimed it meanwhile")
+            return await tx.run("todos.cancel", ids=[id], note=note, created_by=None)
+
+        changed = bool(await self.transitions.apply(cancel))
         return await self.after_change(caller, id, changed, "be cancelled", lambda todo: todo.reason == "cancelled")
 
     async def retry_all(self, caller: Caller, ids: Sequence[str]) -> None:

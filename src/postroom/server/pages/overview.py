@@ -7,6 +7,7 @@ from fastapi.responses import RedirectResponse, Response
 from pydantic import TypeAdapter
 
 from postroom.core.fields import QueueName
+from postroom.errors import Conflict
 from postroom.mail.messages.model import NewMessage
 from postroom.queue.queues.model import QueueChanges
 from postroom.server.monitoring.activity import SPAN_MS, Running, Work
@@ -75,7 +76,10 @@ async def overview(view: Visit) -> Response:
 async def act(view: Visit, form: Form) -> Response:
     """Do what a button says."""
     if "retry" in form:
-        await view.services.todos.retry_all(view.caller, await view.services.monitor.find_dead(form["retry"]))
+        dead = await view.services.monitor.find_dead(form["retry"])
+        if len(dead) > int(form.get("seen", len(dead))):
+            raise Conflict(f"nothing was retried, since more todos have died in {form['retry']} meanwhile")
+        await view.services.todos.retry_all(view.caller, dead)
     if queue := form.get("pause") or form.get("resume"):
         name = TypeAdapter(QueueName).validate_python(queue)
         await view.services.queues.update(view.caller, name, QueueChanges(paused="pause" in form))

@@ -26,7 +26,10 @@ async def list_schedules(view: Visit, wanted: Annotated[ScheduleFilter, Query()]
 @router.post("/schedules")
 async def act(view: Visit, form: Form) -> Response:
     """Do what a button says."""
-    for verb in form.keys() & {"pause", "resume", "run_now", "remove"}:
+    if "remove" in form:
+        name = NAME.validate_python(form["remove"])
+        await view.services.schedules.remove(view.caller, name, summary=form.get("seen"))
+    for verb in form.keys() & {"pause", "resume", "run_now"}:
         await getattr(view.services.schedules, verb)(view.caller, NAME.validate_python(form[verb]))
     return view.reload()
 

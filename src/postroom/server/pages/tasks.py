@@ -27,6 +27,12 @@ async def steer_run(view: Visit, id: Id, form: Form) -> Response:
     runners = view.services.runners
     run = await runners.get(id)
     text = read_text(form, MAX_NOTE)
-    question = form.get("question", "")
-    run_id = await runners.steering.send(view.caller, run, text, key=view.submission_key, question=question)
+    run_id = await runners.steering.send(
+        view.caller,
+        run,
+        text,
+        key=view.submission_key,
+        question=form.get("question", ""),
+        saw_working=form.get("seen") == "working",
+    )
     return RedirectResponse(f"/runs/{run_id}#steering", 303, HEADERS)

@@ -9,7 +9,6 @@ from pydantic import TypeAdapter, ValidationError
 
 from postroom.core.checklist import read_requirements
 from postroom.core.fields import Id
-from postroom.core.ids import new_id
 from postroom.errors import Conflict, Invalid, NotFound, TooLarge
 from postroom.queue.todos.requests import MAX_PREDECESSORS, Changes, NewTodo
 from postroom.server.pages.payload_field import read_payload, write_payload
@@ -20,11 +19,11 @@ ID = TypeAdapter(Id)
 
 @router.get("/new-todo")
 async def show_new(view: Visit, queue: str = "", after: str = "") -> Response:
-    """Show an empty form. Its id makes a double submission idempotent."""
+    """Show an empty form."""
     if not queue:
         runners = view.task_runners(await view.status())
         queue = runners[0].queues[0] if runners else "inbox"
-    return await _show(view, "New todo", {"id": new_id("td"), "queue": queue, "after": after})
+    return await _show(view, "New todo", {"queue": queue, "after": after})
 
 
 @router.post("/new-todo")
@@ -34,12 +33,12 @@ async def create(view: Visit, form: Form) -> Response:
         ids = form.get("after", "").replace(",", " ").split()[: MAX_PREDECESSORS + 1]
         after = [(await view.services.todos.get(view.caller, ID.validate_python(id))).id for id in ids]
         waiting = {"after": after, "on_failure": form.get("on_failure", "hold")}
-        place = {"id": form["id"], "queue": form["queue"].strip(), "assignee": form["assignee"] or None}
+        place = {"queue": form["queue"].strip(), "assignee": form["assignee"] or None}
         content = await asyncio.to_thread(_read, form)
         content["requirements"] = await asyncio.to_thread(read_requirements, content["payload"])
         [created] = await view.services.todos.create(view.caller, [NewTodo.model_validate(content | place | waiting)])
     except (ValidationError, Invalid, Conflict, NotFound, TooLarge) as error:
-        return await _show(view, "New todo", form | {"id": new_id("td")}, error)
+        return await _show(view, "New todo", form, error)
     return RedirectResponse(f"/todos/{created.todo.id}", 303, HEADERS)
 
 

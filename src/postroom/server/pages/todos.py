@@ -118,7 +118,7 @@ async def change(view: Visit, id: Id, form: Form) -> Response:
         case {"accept": commit}:
             await view.services.checks.accept(view.caller, id, commit=commit)
         case {"approve": event_id}:
-            await view.services.blocking.approve(view.caller, id, event_id or None)
+            await view.services.blocking.approve(view.caller, id, event_id or None, text_digest=form.get("seen"))
         case {"answer": number}:
             question = QUESTION_NUMBER.validate_python(int(number))
             await view.services.blocking.answer(view.caller, id, read_text(form, MAX_NOTE), question)
@@ -134,7 +134,7 @@ async def change(view: Visit, id: Id, form: Form) -> Response:
         case {"dismiss": _}:
             await todos.dismiss(view.caller, id)
         case {"cancel": _}:
-            await todos.cancel(view.caller, id)
+            await todos.cancel(view.caller, id, claimed_at=int(form["seen"]) if "seen" in form else None)
     return view.reload()
 
 

@@ -39,11 +39,13 @@ class Steering:
         self._todos = todos
         self._db = todos.db
 
-    async def send(self, caller: Caller, run: Run, body: str, *, key: str, question: str = "") -> str:
+    async def send(
+        self, caller: Caller, run: Run, body: str, *, key: str, question: str = "", saw_working: bool = False
+    ) -> str:
         """Give a message to the work of a run, and return the id of the run that lists it.
 
         `question` is the `name_question()` of the todo that the author saw asking, if any. Raise Conflict if that is no
-        longer so. The same key again changes nothing.
+        longer so, or if the work that the author `saw_working` has been stopped. The same key again changes nothing.
         """
         caller.check_admin()
         todo = await self._todos.get(caller, run.todo_id)
@@ -62,6 +64,8 @@ class Steering:
             elif agent:
                 message = NewMessage(id=id, sender=caller.name, recipient=agent, body=body)
                 tx.changes += await MessageStore(tx).send(message, caller.name)
+            elif saw_working and (run.stopped_by or todo.reason == "cancelled"):
+                raise Conflict("your text was not used, since the work was stopped meanwhile")
             else:
                 await self._follow_up(tx, id, todo, author=caller.name, body=body)
             return str(run_id)
