@@ -57,7 +57,7 @@ def create_client() -> httpx2.AsyncClient:
 
 Tap = Callable[[httpx2.Request, Callable[[], Awaitable[Response]]], Awaitable[Response]]
 tap: ContextVar[Tap | None] = ContextVar("tap", default=None)
-"""Gets each request, and the function that sends it. A rehearsal records them."""
+"""Gets each request, and the function that sends it. A rehearsal records them, and a command names a slow one."""
 
 
 async def exchange(

@@ -3,16 +3,19 @@
 import asyncio
 import itertools
 import os
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Literal
 
+import httpx2
+
 from postroom.checking.configuration import configure
 from postroom.checking.leaks import Search
 from postroom.checking.local_copy.settings import read_secret_files
 from postroom.core import settings_loader
+from postroom.core.console import waiting_for
 from postroom.core.data_folder import data_folder
 from postroom.core.file_locks import exclusively
 from postroom.core.files import write_atomically
@@ -20,10 +23,11 @@ from postroom.core.listing import some_of
 from postroom.core.plans import PlanPull, name_branch
 from postroom.core.settings import Settings
 from postroom.errors import Conflict, Forbidden, PostroomError, Unavailable
-from postroom.forges import credentials
+from postroom.forges import credentials, http
 from postroom.forges.errors import ForgeError, Temporary
 from postroom.forges.model import PullRequest
 from postroom.forges.remotes import Sources
+from postroom.forges.responses import Response
 from postroom.git.merging import MergeConflict, merge_commit
 from postroom.git.objects import list_commits
 from postroom.git.plan_result import is_plain_merge, list_step_commits
@@ -86,7 +90,11 @@ def publish(git: Repository, plan: FinishedPlan, settings: Settings | None, opti
 
 @contextmanager
 def explaining_errors() -> Iterator[None]:
-    """Raise the errors of the forge and of git as PostroomError. Unavailable may pass by itself."""
+    """Raise the errors of the forge and of git as PostroomError. Unavailable may pass by itself.
+
+    A slow request to the forge is announced.
+    """
+    token = http.tap.set(_announce_if_slow)
     try:
         yield
     except Temporary as error:
@@ -95,6 +103,13 @@ def explaining_errors() -> Iterator[None]:
         raise PostroomError(str(error), hint=error.hint or None) from None
     except GitError as error:
         raise PostroomError(str(error)) from None
+    finally:
+        http.tap.reset(token)
+
+
+async def _announce_if_slow(request: httpx2.Request, send: Callable[[], Awaitable[Response]]) -> Response:
+    with waiting_for(f"an answer from {request.url.netloc.decode()}"):
+        return await send()
 
 
 def read_sources(settings: Settings | None) -> Sources:

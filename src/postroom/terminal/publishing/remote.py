@@ -5,6 +5,7 @@ import subprocess
 import time
 from collections.abc import Iterable
 
+from postroom.core.console import waiting_for
 from postroom.errors import Conflict, NotFound, TooSlow, Unavailable
 from postroom.forges.git import is_passing_refusal
 from postroom.git import lfs, objects
@@ -75,7 +76,8 @@ class Remote:
     def _run(self, *arguments: str) -> str:
         command = ["git", "-C", str(self._git.folder), *arguments]
         try:
-            done = subprocess.run(command, capture_output=True, text=True, errors="replace", timeout=TIMEOUT_S)
+            with waiting_for(f"{self.name} to answer `git {arguments[0]}`"):
+                done = subprocess.run(command, capture_output=True, text=True, errors="replace", timeout=TIMEOUT_S)
         except subprocess.TimeoutExpired:
             raise TooSlow(f"git {arguments[0]} did not finish within {TIMEOUT_S:g} s") from None
         if done.returncode:

@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from postroom.core.console import waiting_for
 from postroom.core.listing import some_of
 from postroom.core.plans import PlanStart
 from postroom.core.repository import repository_name
@@ -71,7 +72,9 @@ def fetch_newest(clone: Repository, upstream: Upstream) -> Fetched:
 
 def _fetch(clone: Repository, upstream: Upstream) -> Fetched:
     tracking = f"refs/remotes/{upstream.remote}/{upstream.branch}"
-    failures = fetch(clone, upstream.remote, f"+refs/heads/{upstream.branch}:{tracking}", timeout_s=FETCH_TIMEOUT_S)
+    refspec = f"+refs/heads/{upstream.branch}:{tracking}"
+    with waiting_for(f"{upstream.remote} to answer `git fetch`"):
+        failures = fetch(clone, upstream.remote, refspec, timeout_s=FETCH_TIMEOUT_S)
     return Fetched(upstream, clone.resolve(tracking), failures)
 
 

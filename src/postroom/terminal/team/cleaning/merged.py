@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 
+from postroom.core.console import waiting_for
 from postroom.git.merging import merge_commit
 from postroom.git.remotes import BranchListing, fetch
 from postroom.git.repository import GitError, Repository
@@ -17,7 +18,8 @@ def read_remote_tips(git: Repository, warnings: list[str]) -> list[str]:
     """Return the commits that the remotes' branches have now. Fetching them moves no remote-tracking branch."""
     tips: list[str] = []
     for remote in git("remote").splitlines():
-        listing = BranchListing(git, remote)
+        with waiting_for(f"{remote} to answer `git ls-remote`"):
+            listing = BranchListing(git, remote)
         tracking = f"refs/remotes/{remote}"
         if listing.on_remote is None:  # any other branch may have been deleted there without a merge
             warnings.append(f"{remote} cannot be reached, so only its default branch counts, as you last fetched it.")
@@ -28,7 +30,8 @@ def read_remote_tips(git: Repository, warnings: list[str]) -> list[str]:
             tip for name, tip in listing.on_remote.items() if follows_all or f"{tracking}/{name}" in listing.local
         ]
         if missing := set(wanted) - _find_present(git, wanted):
-            warnings += fetch(git, remote, "--stdin", stdin=_lines(missing))
+            with waiting_for(f"{remote} to answer `git fetch`"):
+                warnings += fetch(git, remote, "--stdin", stdin=_lines(missing))
         tips += _find_present(git, listing.on_remote.values())
     return tips
 
