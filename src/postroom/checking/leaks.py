@@ -9,10 +9,11 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import groupby, islice
-from tempfile import TemporaryDirectory, TemporaryFile
+from tempfile import TemporaryFile
 from typing import NamedTuple
 
 from postroom.core.redaction import Redactor, find_in_file, is_placeholder
+from postroom.core.scratch import ScratchFolder
 from postroom.git import lfs, objects
 from postroom.git.filters import Filters
 from postroom.git.repository import GitError, Repository
@@ -112,7 +113,7 @@ class Search:
     def _scan(self, git: Repository, commit: str, published: Sequence[str]) -> list[Leak]:
         """Start the scanner in an empty folder, where no file of the agent can configure it."""
         options = ("--patch", "--cc", "--text", "--no-ext-diff", "--no-textconv", "--no-color", "--format=%B")
-        with TemporaryDirectory() as folder, TemporaryFile() as patches, TemporaryFile() as report:
+        with ScratchFolder("leaks") as folder, TemporaryFile() as patches, TemporaryFile() as report:
             revisions = objects.revisions(commit, published)
             with git.stream("log", *options, "--ignore-missing", "--stdin", stdin=revisions) as output:
                 shutil.copyfileobj(output, patches)

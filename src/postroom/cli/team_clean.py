@@ -7,6 +7,7 @@ from dataclasses import asdict
 import click
 
 from postroom.cli import background, output
+from postroom.core import scratch
 from postroom.core.address import data_folder
 from postroom.core.console import say, warn
 from postroom.core.text import printable
@@ -25,6 +26,7 @@ from postroom.terminal.worktrees.provenance import read_records
 
 def clean_up(checkout: Repository, *, yes: bool) -> None:
     clone = Repository(checkout.main_folder)
+    scratch.delete_abandoned()
     try:
         _start_daemon(clone)
         follow_move(clone)

@@ -9,8 +9,8 @@ import time
 from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
+from postroom.core.scratch import ScratchFolder
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.repository import Git, GitError
 
@@ -40,7 +40,7 @@ def unedited(git: Git, paths: Collection[str]) -> set[str]:
     candidates = _converted(git).intersection(paths)
     if not candidates:
         return set()
-    with TemporaryDirectory() as scratch:
+    with ScratchFolder("conversion") as scratch:
         with suppress(GitError):  # a file that cannot be written counts as edited
             git("checkout-index", f"--prefix={scratch}/", "-z", "--stdin", stdin="\0".join(candidates))
         current = UntrustedFolder(git.folder)

@@ -4,8 +4,8 @@ import os
 import re
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
+from postroom.core.scratch import ScratchFolder
 from postroom.git import commit_cache
 from postroom.git.listings import Listings
 from postroom.git.objects import read_blobs
@@ -45,7 +45,7 @@ def commit_edited(git: Git, parent: str, paths: Sequence[str], edit: Callable[[s
     """Return a child of `parent` in which files are edited. No branch has it, and links are skipped."""
     entries = Listings(git).entries(parent)
     files = [path for path in paths if entries[path].is_file]
-    with TemporaryDirectory() as scratch:
+    with ScratchFolder("edits") as scratch:
         copies = [Path(scratch, str(number)) for number in range(len(files))]
         contents = read_blobs(git, [entries[path].id for path in files], limit=MAX_EDITED_BYTES)
         for copy, path, content in zip(copies, files, contents, strict=True):

@@ -8,8 +8,8 @@ import os
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
+from postroom.core.scratch import ScratchFolder
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import objects
 from postroom.git.limits import some_of
@@ -135,7 +135,7 @@ class Filters:
     @contextmanager
     def _index_of(self, commit: str) -> Iterator[Git]:
         """Yield a git with an empty folder, whose index has the files of a commit."""
-        with TemporaryDirectory() as scratch:
+        with ScratchFolder("filters") as scratch:
             folder = Path(scratch, "files")
             folder.mkdir()
             git = self._source.working_on(folder).using(GIT_INDEX_FILE=f"{scratch}/index")

@@ -8,8 +8,8 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
+from postroom.core.scratch import ScratchFolder
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import conversions
 from postroom.git.clone import Clone, exclude_options, ignore
@@ -64,7 +64,7 @@ class Unstaged:
         git_dir = clone.git_dir
         clone.cut_outside_links()
         links = list_submodules(clone)
-        with TemporaryDirectory() as scratch:
+        with ScratchFolder("index") as scratch:
             self._add_untracked(git, git_dir, exclude_options(git_dir, Path(scratch)), with_ignored=tracked)
         if tracked:  # a conflict is not the command's doing, and the agent's to save
             edited = {path for path, kind in _list_changes(git, clone.index, links).items() if kind != "U"}
@@ -107,7 +107,7 @@ class Unstaged:
 def ignored_paths(clone: Clone) -> list[str]:
     """Return the ignored files and folders. What is in an ignored folder is not listed."""
     clone.cut_outside_links()
-    with TemporaryDirectory() as scratch:
+    with ScratchFolder("index") as scratch:
         options = exclude_options(clone.git_dir, Path(scratch))
         listed = clone.indexed.records("ls-files", "--others", "--ignored", "--directory", *options)
     return [path.removesuffix("/") for path in listed]
@@ -158,7 +158,7 @@ def _list_changes(git: Git, index: Path, submodules: Iterable[str]) -> dict[str,
     command = ("diff-files", "-0", "--", *(f":(exclude,literal){path}" for path in submodules))
     if not git.changes(*command):
         return {}
-    with TemporaryDirectory() as scratch:
+    with ScratchFolder("index") as scratch:
         git = git.using(GIT_INDEX_FILE=str(shutil.copy2(index, scratch)))
         git.query("update-index", "-q", "--unmerged", "--ignore-submodules", "--refresh")
         return git.changes(*command)

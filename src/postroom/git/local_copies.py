@@ -8,6 +8,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
+from postroom.core import scratch
 from postroom.git import places
 from postroom.git.files import delete, locked
 
@@ -48,6 +49,7 @@ def expire(data: Path) -> None:
 
 async def expire_regularly(data: Path) -> None:
     while True:
+        await asyncio.to_thread(scratch.delete_abandoned)
         with suppress(OSError):  # a folder that cannot be read now is tried again
             await asyncio.to_thread(expire, data)
         await asyncio.sleep(_EXPIRE_EVERY_S)

@@ -4,8 +4,8 @@ import os
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
+from postroom.core.scratch import ScratchFolder
 from postroom.git import partial
 from postroom.git.repository import Git, GitError, Repository
 
@@ -35,7 +35,7 @@ def merge_commit(git: Repository, base: str, head: str, *, prefers_base: bool = 
     if not forks:
         raise GitError(f"{head:.7} and {base:.7} have no common ancestor")
     partial.complete(git, base=base, tips=[head])
-    with TemporaryDirectory(prefix="postroom-merge-") as folder:
+    with ScratchFolder("merge") as folder:
         scratch = _scratch_repository(git, Path(folder))
         scratch("read-tree", base)
         try:

@@ -7,9 +7,9 @@ from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from postroom.core.scratch import ScratchFolder
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import limits
 from postroom.git.filters import Filters
@@ -71,7 +71,7 @@ def commit_work(
     if merged:  # what that commit has is in the history already
         edited.intersection_update(git.records("diff-index", "--name-only", merged, "--"))
 
-    with TemporaryDirectory(prefix="postroom-index-") as scratch:
+    with ScratchFolder("index") as scratch:
         excluded = _find_excluded(git, untracked, private)
         candidates = [path for path in untracked if path not in excluded]
         ignored = _ignored_by(git, base, candidates, Path(scratch))

@@ -3,9 +3,9 @@
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from postroom.core.scratch import ScratchFolder
 from postroom.git.raw_diff import read_raw_diff
 from postroom.git.remotes import default_remote, fetch
 from postroom.git.repository import Git, Repository
@@ -59,7 +59,7 @@ def _can_fetch(source: Repository, url: str, commit: str) -> bool:
     """Ask the remote as a clone would. Git asks for nothing that a repository has, so this needs an empty one."""
     if not url or url.startswith("-"):
         return False
-    with TemporaryDirectory(prefix="postroom-submodule-") as folder:
+    with ScratchFolder("submodule") as folder:
         object_format = source.config.get("extensions.objectformat", "sha1")
         Git(folder)("init", "--quiet", "--bare", "--template=", f"--object-format={object_format}")
         empty = Repository(folder, GIT_DIR=folder, GIT_PROTOCOL_FROM_USER="0")

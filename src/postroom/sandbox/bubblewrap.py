@@ -7,9 +7,9 @@ import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from postroom.core.scratch import ScratchFolder
 from postroom.sandbox.mounts import SYSTEM, outermost
 
 PROBE_TIMEOUT_S = 10
@@ -84,7 +84,7 @@ def _without_inner_links(paths: list[Path], hidden: list[Path]) -> list[Path]:
 @contextmanager
 def showing(files: Mapping[str, bytes]) -> Iterator[list[str]]:
     """Yield further options, which put read-only files with this content at these paths."""
-    with TemporaryDirectory(prefix="postroom-files-") as scratch:
+    with ScratchFolder("files") as scratch:
         words = []
         for number, (path, content) in enumerate(files.items()):
             file = Path(scratch, str(number))

@@ -11,7 +11,6 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from postroom.checking.review import findings, instructions, opinions, task
@@ -20,6 +19,7 @@ from postroom.checking.review.intake import Refused, ReviewTest, take_test
 from postroom.checking.review.reproduction import Outcome, Reproducer
 from postroom.checking.verify.evidence.model import Finding
 from postroom.core.markdown import fenced
+from postroom.core.scratch import ScratchFolder
 from postroom.git.listings import Listings
 from postroom.sandbox.channel import Channel
 from postroom.sandbox.cleanup import beside_command
@@ -76,7 +76,7 @@ class ReviewSession:
         self.earlier = findings.repeat(earlier, reproducer)
         self.shell = shell
         """For the reviewer's turns."""
-        self._folder = TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True)
+        self._folder = ScratchFolder("review")
         self._channel = None
         self._last_tries: dict[str, Outcome] = {}
         if shell.isolation.config.sandbox:

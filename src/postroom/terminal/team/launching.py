@@ -8,7 +8,6 @@ import json
 import re
 import socket
 import sys
-import tempfile
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from dataclasses import asdict, dataclass
@@ -16,6 +15,7 @@ from pathlib import Path
 
 from postroom.core.address import short_temporary_root
 from postroom.core.console import say
+from postroom.core.scratch import ScratchFolder
 from postroom.errors import TooSlow
 from postroom.terminal.team.window import Window
 
@@ -42,7 +42,7 @@ def launch_panes(
 ) -> list[str]:
     """Open a pane for each agent. Return the names of those whose programs have started."""
     with ExitStack() as stack:
-        folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="postroom-", dir=short_temporary_root()))
+        folder = stack.enter_context(ScratchFolder("team", root=short_temporary_root()))
         listeners = {}
         for number, name in enumerate(launches):
             address = str(Path(folder, str(number)))

@@ -7,7 +7,6 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from postroom.checking.local_copy.confinement import Confinement, Surroundings
 from postroom.checking.local_copy.databases.addresses import Server
@@ -29,6 +28,7 @@ from postroom.core.dotenv import is_settings_file, replace_values
 from postroom.core.fingerprint import digest
 from postroom.core.listing import some_of
 from postroom.core.redaction import Redactor
+from postroom.core.scratch import ScratchFolder
 from postroom.errors import Unavailable
 from postroom.git.repository import Repository
 from postroom.sandbox.config import SandboxConfig
@@ -76,7 +76,7 @@ def prepare_worktree(
     if record.exists() and record.read_text() == state and not has_new_copy:
         return
     record.unlink(missing_ok=True)
-    with TemporaryDirectory(prefix="postroom-prepare-", ignore_cleanup_errors=True) as name:
+    with ScratchFolder("prepare") as name:
         scratch = Path(name).resolve()
         isolation = Surroundings(confinement, sandbox, worktree.folder).isolate(
             replace(sandbox, repository=str(worktree.folder)),

@@ -5,7 +5,6 @@ from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from postroom.checking.detect.agent import task
 from postroom.checking.detect.agent.tool import RecipeTool
@@ -13,6 +12,7 @@ from postroom.checking.detect.agent_protocol import AgentTurn
 from postroom.checking.detect.model import Budget, TrialOutcome
 from postroom.checking.detect.proof.prover import Prover
 from postroom.checking.verify.recipes.project import FILE, MAX_BYTES
+from postroom.core.scratch import ScratchFolder
 from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.channel import Channel, Request
 from postroom.sandbox.model import Interrupted
@@ -49,7 +49,7 @@ class AgentLoop:
 
     def run(self) -> TrialOutcome | None:
         """Return the agent's best recipe, if it works and is no worse than the guess."""
-        with TemporaryDirectory(prefix="postroom-", ignore_cleanup_errors=True) as folder:
+        with ScratchFolder("detect") as folder:
             channel = Channel(Path(folder).resolve(), "recipe") if self._steps.request.config.sandbox else None
             try:
                 ending = self._converse(channel)

@@ -11,7 +11,6 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import asdict, replace
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
 from postroom.checking.verify.evidence.wording import OMISSIONS
@@ -20,6 +19,7 @@ from postroom.checking.verify.preview.model import MAX_PICTURE_BYTES, Session, S
 from postroom.checking.verify.preview.photographer import PreviewRequest, main
 from postroom.checking.verify.preview.stage import stage
 from postroom.core.address import short_temporary_root
+from postroom.core.scratch import ScratchFolder
 from postroom.core.text import clean, plain
 from postroom.sandbox.model import CommandResult, Log
 
@@ -90,7 +90,7 @@ def _shoot(verifier: Verifier, paths: Sequence[str], *, step: str) -> Session:
         page_limit_s=PAGE_LIMIT_S,
     )
     with (
-        TemporaryDirectory(prefix="postroom-preview-", dir=short_temporary_root()) as scratch,
+        ScratchFolder("preview", root=short_temporary_root()) as scratch,
         socket.socket(socket.AF_UNIX) as listener,
         ThreadPoolExecutor(1) as thread,
     ):

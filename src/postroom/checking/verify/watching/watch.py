@@ -9,14 +9,15 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from postroom.checking.verify.testing import cargo
+from postroom.core.scratch import ScratchFolder
 from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.isolation import Area
 
-PREFIX = "postroom-watch-"
 RECORDS = "records"
+_PURPOSE = "watch"
+PREFIX = f"postroom-{_PURPOSE}-"
 REPORT_FILE = "report.xml"
 COVERAGE = "coverage"
 _HOOKS = Path(__file__).with_name("hooks")
@@ -73,7 +74,7 @@ class Watch:
 @contextmanager
 def open_watch(request: WatchRequest, *, area: Area, directory: str) -> Iterator[Watch]:
     """Yield the watch for a command that starts in a `directory` of a checkout."""
-    with TemporaryDirectory(prefix=PREFIX, ignore_cleanup_errors=True) as name:
+    with ScratchFolder(_PURPOSE) as name:
         folder = Path(name).resolve()
         shutil.copytree(_HOOKS, folder, ignore=shutil.ignore_patterns("__pycache__"), copy_function=shutil.copyfile,
                         dirs_exist_ok=True)  # fmt: skip
