@@ -16,7 +16,7 @@ from postroom.git.repository import GitError, Repository
 from postroom.terminal.checker.bases import HANDED_OVER
 from postroom.terminal.launching.agent import uses_local_daemon
 from postroom.terminal.launching.consent import CONSENT_FILE
-from postroom.terminal.team.cleaning.removal import CleanReport, clean_clone
+from postroom.terminal.team.cleaning.removal import CleanReport, clean_clone, free_space, is_full
 from postroom.terminal.team.cleaning.survey import Leftover, survey_clone
 from postroom.terminal.team.ending import Waiting, end_team, list_ending
 from postroom.terminal.team.moving import follow_move
@@ -28,6 +28,8 @@ def clean_up(checkout: Repository, *, yes: bool) -> None:
     clone = Repository(checkout.main_folder)
     scratch.delete_abandoned()
     try:
+        if copies := free_space(clone, data_folder()):
+            say(f"The disk is full, so the copies in which checks ran were removed: {', '.join(map(str, copies))}")
         _start_daemon(clone)
         follow_move(clone)
         ending = _list_ending(clone)
@@ -43,7 +45,16 @@ def _start_daemon(clone: Repository) -> None:
     """Only the daemon knows which plans are open. Without it, everything is kept."""
     has_consent = (data_folder() / CONSENT_FILE).exists()
     is_needed = bool(read_records(clone) or clone.refs(HANDED_OVER))
-    if has_consent and is_needed and uses_local_daemon() and (message := background.start()):
+    if not (has_consent and is_needed and uses_local_daemon()):
+        return
+    try:
+        message = background.start()
+    except (Unavailable, OSError):
+        if not is_full(data_folder()):
+            raise
+        problem = f"the disk of {data_folder()} is too full to start the daemon, which knows what open plans need"
+        raise Unavailable(problem, hint="free a few megabytes there, and repeat: postroom team clean") from None
+    if message:
         say(message)
 
 

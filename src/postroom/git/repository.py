@@ -4,11 +4,12 @@ import os
 import shlex
 import signal
 import subprocess
+import sys
 import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from functools import cached_property
 from pathlib import Path
 from typing import IO, Self
@@ -130,10 +131,7 @@ class Git:
 
         Git is killed as soon as `only_while` returns False.
         """
-        with tempfile.TemporaryFile() as text, tempfile.TemporaryFile() as errors:
-            if isinstance(stdin, str):
-                text.write(os.fsencode(stdin))
-                text.seek(0)
+        with _open_unnamed(stdin if isinstance(stdin, str) else "") as text, _open_unnamed("") as errors:
             with subprocess.Popen(
                 [*self._command, "-C", self.folder, *arguments],
                 env=self._environment(),
@@ -382,6 +380,27 @@ def _watch(process: subprocess.Popen[bytes], only_while: Callable[[], bool]) -> 
             _kill(process.pid)
             return
         time.sleep(WATCH_EVERY_S)
+
+
+@contextmanager
+def _open_unnamed(text: str) -> Iterator[IO[bytes]]:
+    """Yield a temporary file with a text. On Linux it is in memory if the disk is full, so that git can free some."""
+
+    def fill(file: IO[bytes]) -> IO[bytes]:
+        file.write(os.fsencode(text))
+        file.seek(0)
+        return file
+
+    with ExitStack() as stack:
+        try:
+            with ExitStack() as attempt:
+                file = fill(attempt.enter_context(tempfile.TemporaryFile()))
+                stack.push(attempt.pop_all())
+        except OSError:
+            if sys.platform != "linux":
+                raise
+            file = fill(stack.enter_context(open(os.memfd_create("git"), "w+b")))
+        yield file
 
 
 def _kill(group: int) -> None:

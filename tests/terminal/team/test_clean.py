@@ -1,22 +1,27 @@
 """What `postroom team clean` removes and keeps. Git is real, and a table of answers stands in for the daemon."""
 
+import errno
 import json
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 
+from postroom.checking.local_copy import ports
 from postroom.checking.local_copy.folder import lock_local_folder
 from postroom.checking.local_copy.templates import Templates
 from postroom.core.dotenv import replace_values
+from postroom.core.process import read_process
 from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
 from postroom.terminal.checker.claims import Claim, ClaimLog
 from postroom.terminal.team.cleaning import removal, usage
-from postroom.terminal.team.cleaning.removal import clean_clone
+from postroom.terminal.team.cleaning.removal import clean_clone, free_space
 from postroom.terminal.team.cleaning.survey import UNMERGED, survey_clone
+from postroom.terminal.worktrees import provenance
 from postroom.terminal.worktrees.provenance import PREPARED_FILE
 from postroom.terminal.worktrees.worktree import provide_worktree
 from unattended.runners.repositories import sh
@@ -155,6 +160,47 @@ def test_an_open_plan_keeps_its_agents_and_refs_and_so_does_a_silent_daemon(clon
     clone.answers = {}
     assert "the daemon does not answer" in clone.kept()["shop-ann"]
     assert clone.refs() == ["agent/ann", "main", "postroom/work/td_1"]
+
+
+def fail_as_a_full_disk(*arguments, **options):
+    raise OSError(errno.ENOSPC, "No space left on device")
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="git needs temporary files elsewhere")
+def test_merged_work_is_removed_although_nothing_can_be_written(clone, monkeypatch):
+    ann = clone.worktree("ann")
+    Templates(environment={"PORT": "{port}"}).choose_values(clone.data, ann, agent="ann", role="")
+    with monkeypatch.context() as patch:
+        for module in (removal, provenance, ports):
+            patch.setattr(module, "write_atomically", fail_as_a_full_disk)
+        patch.setattr("tempfile.TemporaryFile", fail_as_a_full_disk)
+        report = clone.clean()
+    assert [leftover.kind for leftover in report.removed] == ["worktree", "branch"]
+    assert "No space left on device" in report.warnings[0]
+    assert clone.folders() == []
+
+
+def test_on_a_full_disk_the_idle_copy_of_a_kept_worktree_is_removed(clone, monkeypatch):
+    def free(*, below):
+        monkeypatch.setattr(removal, "MIN_FREE_BYTES", below)
+        return free_space(Repository(clone.folder), clone.data)
+
+    with lock_local_folder(clone.data, clone.worktree("ann", "commit tax"), while_waiting=print) as copy:
+        (copy / "output.log").touch()
+        assert free(below=2**62) == []
+    assert free(below=0) == []
+    assert free(below=2**62) == [copy]
+    assert list(copy.iterdir()) == []
+
+
+def test_a_team_is_stopped_although_its_record_cannot_be_written(office):
+    office.start("--worker", "claude")
+    programs = office.panes().values()
+    stop = ["sh", "-c", "ulimit -f 1; exec postroom team stop"]  # in blocks of 512 bytes
+    output = subprocess.check_output(stop, cwd=office.shop, env=office.variables, stderr=subprocess.STDOUT, text=True)
+    assert "the stop cannot be recorded" in output
+    assert "Stopped lead, ann." in output
+    assert not any(map(read_process, programs))
 
 
 @pytest.mark.matrix

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import psutil
 
+from postroom.core.console import warn
 from postroom.core.process import find_process, read_directory, read_process
 from postroom.errors import TooSlow
 from postroom.git.repository import Repository
@@ -23,7 +24,10 @@ POLL_S = 0.05
 def stop_team(team: Team, window: Window) -> list[str]:
     """End the team's programs and close its panes. Return the names of those that were running."""
     team.is_stopped = True
-    team.save()
+    try:
+        team.save()
+    except OSError as error:  # as on a full disk, which the agents may be filling
+        warn(f"the stop cannot be recorded ({error.strerror}), so hints may suggest to start this team again.")
     running = {name for name, pane in window.list_panes().items() if not pane.is_dead}
     running |= {member.name for member in team.members if find_process(member.process)}
     window.close()

@@ -1,18 +1,20 @@
 """Remove what a survey allows. After a kill at any point, the next survey finds the rest."""
 
+import shutil
 from collections.abc import Collection, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from postroom.checking.local_copy.databases.addresses import find_addresses
 from postroom.checking.local_copy.databases.copies import Ledger, open_session
+from postroom.checking.local_copy.folder import list_local_folders
 from postroom.checking.local_copy.ports import release_ports
 from postroom.checking.local_copy.settings import list_settings
 from postroom.core.file_locks import exclusively
-from postroom.core.files import write_atomically
+from postroom.core.files import MIN_FREE_BYTES, write_atomically
 from postroom.git import local_copies
-from postroom.git.files import delete, locked
+from postroom.git.files import Busy, delete, locked
 from postroom.git.repository import GitError, Repository
 from postroom.terminal.checker.claims import ClaimLog
 from postroom.terminal.team.cleaning.inventory import AgentPlace
@@ -50,6 +52,21 @@ def clean_clone(clone: Repository, data: Path, *, agreed: Collection[Leftover] |
     return report
 
 
+def is_full(folder: Path) -> bool:
+    return shutil.disk_usage(folder).free < MIN_FREE_BYTES
+
+
+def free_space(clone: Repository, data: Path) -> list[Path]:
+    """Empty the agents' check copies that are on a full disk, and return them. The next check makes a new one."""
+    emptied = []
+    for record in read_records(clone).values():
+        for copy in filter(is_full, list_local_folders(data, Path(record.folder))):
+            with suppress(Busy), locked(copy, timeout_s=0):  # a check is running there
+                local_copies.empty(copy)
+                emptied.append(copy)
+    return emptied
+
+
 @contextmanager
 def _stop_launches(clone: Repository) -> Iterator[list[str]]:
     """Hold the locks of `run --worktree`, and yield the names of the agents."""
@@ -69,23 +86,33 @@ class _Removal:
 
     def run(self, leftovers: list[Leftover]) -> None:
         report = self._report
-        memory = self._clone.git_dir / REMOVED_COMMITS
-        if commits := {leftover.commit for leftover in leftovers if leftover.commit}:
-            memory.parent.mkdir(exist_ok=True)
-            write_atomically(memory, "\n".join(commits.union(read_removed_commits(self._clone))))
+        with suppress(OSError):  # on a full disk, there is room only afterwards
+            self._remember(leftovers)
         for leftover in leftovers:
             try:
                 self._remove(leftover)
                 report.removed.append(leftover)
             except OSError as error:
                 report.failed.append(replace(leftover, reason=str(error)))
-        for name in {leftover.agent for leftover in report.removed if leftover.agent}:
-            self._delete_trash(self._places[name])
         staying = {leftover.agent for leftover in [*report.kept, *report.failed]}
-        for name, place in self._places.items():
-            self._forget(place, is_needed=name in staying)
+        try:
+            self._remember(leftovers)
+            for name, place in self._places.items():
+                self._forget(place, is_needed=name in staying)
+        except OSError as error:
+            report.warnings.append(f"Postroom's notes on what was removed could not be updated: {error}.")
         if not staying:
-            memory.unlink(missing_ok=True)
+            (self._clone.git_dir / REMOVED_COMMITS).unlink(missing_ok=True)
+
+    def _remember(self, leftovers: list[Leftover]) -> None:
+        """Save what git forgets with these: which commits are merged, and which branches were made in a worktree."""
+        memory = self._clone.git_dir / REMOVED_COMMITS
+        if commits := {leftover.commit for leftover in leftovers if leftover.commit}:
+            memory.parent.mkdir(exist_ok=True)
+            write_atomically(memory, "\n".join(commits.union(read_removed_commits(self._clone))))
+        for leftover in leftovers:
+            if leftover.kind == "worktree":
+                self._places[leftover.agent].record.save(self._clone)
 
     def _remove(self, leftover: Leftover) -> None:
         git = self._clone
@@ -118,7 +145,6 @@ class _Removal:
 
     def _remove_worktree(self, place: AgentPlace) -> None:
         """A worktree that was half deleted would look like uncommitted work, so it is renamed first."""
-        place.record.save(self._clone)  # git is about to forget which branches were made there
         is_prepared = bool(place.git_dir and (place.git_dir / PREPARED_FILE).exists())
         has_database = is_prepared and not Ledger(self._data, place.owners[0]).read()
         with locked(self._clone.git_dir):
@@ -126,6 +152,7 @@ class _Removal:
                 delete(place.trash)
                 place.folder.rename(place.trash)
             self._clone("worktree", "remove", "--force", str(place.folder))
+        self._delete_trash(place)
         if has_database:
             self._report.databases += place.owners
 
