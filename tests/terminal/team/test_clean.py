@@ -22,7 +22,7 @@ from postroom.terminal.team.cleaning import removal, usage
 from postroom.terminal.team.cleaning.removal import clean_clone, free_space
 from postroom.terminal.team.cleaning.survey import UNMERGED, survey_clone
 from postroom.terminal.worktrees import provenance
-from postroom.terminal.worktrees.provenance import PREPARED_FILE
+from postroom.terminal.worktrees.provenance import PREPARED_FILE, record_worktree, recording_preparation
 from postroom.terminal.worktrees.worktree import provide_worktree
 from unattended.runners.repositories import sh
 
@@ -160,6 +160,73 @@ def test_an_open_plan_keeps_its_agents_and_refs_and_so_does_a_silent_daemon(clon
     clone.answers = {}
     assert "the daemon does not answer" in clone.kept()["shop-ann"]
     assert clone.refs() == ["agent/ann", "main", "postroom/work/td_1"]
+
+
+def test_a_commit_that_was_left_on_a_detached_head_keeps_its_worktree(clone):
+    ann = clone.worktree("ann", "git switch --detach; commit idea; git switch agent/ann")
+    commit = sh(ann, "git rev-parse 'HEAD@{1}'")[:12]
+    clone.worktree("bob", "git switch --detach; commit tax; git switch -c tax; git commit --amend -m Tax")
+    sh(clone.folder, "git merge tax")
+    reason = f"{commit} was committed on a detached HEAD (to keep it: git branch NAME {commit})"
+    assert clone.kept() == {"shop-ann": reason, "agent/ann": "ann's worktree is kept"}
+    sh(clone.folder, f"git cherry-pick {commit}")
+    assert clone.kept() == {}
+
+
+def test_what_prepare_has_written_counts_as_the_agents_only_after_an_edit(clone):
+    def prepare(folder):
+        with recording_preparation(Repository(folder)):
+            sh(folder, "mkdir -p build; echo 1 >> build/dev.db")
+
+    for name in ("ann", "bob"):
+        prepare(clone.worktree(name))
+    bob = clone.worktree("bob", "echo order >> build/dev.db; touch -d 2020-01-01 build/dev.db")
+    prepare(bob)
+    assert clone.kept()["shop-bob"] == "it has ignored files that were made or edited there: build/dev.db"
+    assert clone.folders() == ["shop-bob"]
+
+
+def test_a_killed_prepare_owns_only_what_was_written_while_it_ran(clone):
+    ann = clone.worktree("ann", "echo KEY=1 >> .env; touch -d 2020-01-01 .env")
+    marker = Repository(ann).own_git_dir / "postroom-preparing.json"
+    with recording_preparation(Repository(ann)):
+        sh(ann, "mkdir build; touch build/dev.db")
+        at_kill = {file: file.read_bytes() for file in marker.parent.glob("postroom-*.json")}
+    for file, content in at_kill.items():
+        file.write_bytes(content)
+    assert clone.kept()["shop-ann"].endswith("made or edited there: .env")
+    os.utime(marker, (0, 0))
+    assert clone.kept()["shop-ann"].endswith("made or edited there: .env, build/dev.db")
+
+
+ADD = "git worktree add -q --no-checkout -b agent/ann ../shop-ann; cd .git/worktrees/shop-ann"
+MARK = f"{ADD}; printf ann > postroom-agent; touch postroom-copying"
+
+
+@pytest.mark.parametrize("next_command", ["start", "clean"])
+@pytest.mark.parametrize(
+    "killed",
+    [
+        "mkdir -p ../shop-ann .git/refs/heads/agent; touch .git/refs/heads/agent/ann.lock",
+        f"{ADD}; echo initializing > locked",
+        f"{ADD}; printf ann > postroom-agent",
+        f"{MARK}; touch index.lock; echo 1 > ../../../../shop-ann/cart",
+        f"{MARK}; git -C ../../../../shop-ann reset --hard; touch HEAD.lock ../../refs/heads/agent/ann.lock",
+        f"{MARK}; cd ../../../../shop-ann; git reset --hard; touch .env",
+    ],
+    ids=["at the branch", "inside git", "after git", "in the checkout", "at its end", "in the copy"],
+)
+def test_a_launch_may_be_killed_at_any_point(clone, killed, next_command):
+    record_worktree(
+        Repository(clone.folder), Repository(clone.folder.with_name("shop-ann")), "ann", has_made_branch=True
+    )
+    sh(clone.folder, killed)
+    if next_command == "start":
+        ann = clone.worktree("ann", "git commit --allow-empty -m Works; git -C ../shop merge agent/ann")
+        assert sh(ann, "git status --porcelain; cat .env") == "PORT=80"
+    assert clone.kept() == {}
+    assert clone.folders() == []
+    assert clone.refs() == ["main"]
 
 
 def fail_as_a_full_disk(*arguments, **options):

@@ -68,6 +68,8 @@ class Workplace:
             self._templates, self._confinement, self._warnings = plan_launch(
                 self._git, self._templates, allow, is_sandboxed=is_sandboxed, has_worktree=has_worktree
             )
+        is_member = MEMBER_VARIABLE in os.environ  # `team start` has no --name
+        self._hint_for_taken_name = "end that agent first" if is_member else "choose another --name"
         self._options = None
         if check:
             without_tests.ask_once(self._git, yes=yes)
@@ -95,7 +97,7 @@ class Workplace:
             say("Without --worktree, --prepare runs only for the checks.")
         with exclusively(f"launch-{name}") if name else nullcontext():
             if name:
-                _require_free_name(name)
+                _require_free_name(name, hint=self._hint_for_taken_name)
                 self._enter_worktree(name)
                 if self._templates != Templates():
                     self._prepare_worktree(name)
@@ -108,7 +110,7 @@ class Workplace:
         """The daemon gives an agent another name if another machine has just taken it."""
         name = self._worktree_name
         if name and agent != name:
-            raise Conflict(f"{name} is running already", hint="choose another --name")
+            raise Conflict(f"{name} is running already", hint=self._hint_for_taken_name)
 
     def start_checker(self, agent: str, *, sees_turns: bool) -> None:
         options = self._options
@@ -217,8 +219,8 @@ def _describe_rights(launch: Launch) -> str:
     return "in a sandbox"
 
 
-def _require_free_name(name: str) -> None:
+def _require_free_name(name: str, *, hint: str) -> None:
     for agent in call_anonymously(find_daemon(), "GET", "/v1/agents"):
         if agent["name"] == name and agent["is_running"]:
             place = f", in {agent['directory']}" if agent["directory"] else ""
-            raise Conflict(f"{name} is running already{place}", hint="choose another --name")
+            raise Conflict(f"{name} is running already{place}", hint=hint)

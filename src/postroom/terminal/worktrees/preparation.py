@@ -35,7 +35,7 @@ from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.local import LocalSandbox
 from postroom.sandbox.shell import Shell
-from postroom.terminal.worktrees.provenance import PREPARED_FILE
+from postroom.terminal.worktrees.provenance import PREPARED_FILE, recording_preparation
 
 STATISTICS_DELAY_S = 3
 POLL_S = 0.1
@@ -97,7 +97,8 @@ def prepare_worktree(
         )
         directory = "/".join(Path.cwd().relative_to(worktree.folder).parts)
         counts = None if confinement.is_sandboxed else _count_transactions(databases)
-        result = shell.run(filled.prepare, step="prepare", directory=directory)
+        with recording_preparation(worktree):
+            result = shell.run(filled.prepare, step="prepare", directory=directory)
         if result.failure:
             refused = []
             if isinstance(isolation, LocalSandbox):

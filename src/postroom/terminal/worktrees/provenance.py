@@ -1,11 +1,14 @@
 """What Postroom has made for an agent, so that `postroom team clean` can tell that from the user's and the agent's."""
 
 import json
-from collections.abc import Iterable
-from contextlib import suppress
+import os
+import threading
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
+from postroom.checking.verify.environment.installed import list_ignored
 from postroom.core.dotenv import is_settings_file
 from postroom.core.files import write_atomically
 from postroom.git.generated import stamp_files
@@ -17,8 +20,13 @@ AGENT_FILE = "postroom-agent"
 """In the git directory of a worktree that Postroom has made: the agent's name."""
 PREPARED_FILE = "postroom-prepared"
 """Beside it: a digest of the last `--prepare` that has passed there, and of its database."""
+UNFINISHED_FILE = "postroom-copying"
+"""Beside it, until the worktree's checkout and copy are whole."""
 _COPIED_FILE = "postroom-copied.json"
-"""Beside it: the modification time of each ignored file that the worktree began with."""
+"""Beside it: the modification time of each ignored file that was copied there, or that `--prepare` has written."""
+_PREPARING_FILE = "postroom-preparing.json"
+"""Beside it, during `--prepare`: the agent's own ignored files. It is touched regularly, to show when a kill came."""
+TOUCH_EVERY_S = 1
 
 
 @dataclass(kw_only=True)
@@ -60,7 +68,61 @@ def record_copy(worktree: Repository, paths: Iterable[str]) -> None:
     write_atomically(worktree.own_git_dir / _COPIED_FILE, json.dumps(read_times(worktree.folder, paths)))
 
 
-def read_copied_times(worktree: Repository) -> dict[str, int]:
+@contextmanager
+def recording_preparation(worktree: Repository) -> Iterator[None]:
+    """Count the ignored files that the block writes as Postroom's, unless the agent has written them before."""
+    marker = worktree.own_git_dir / _PREPARING_FILE
+    own = list_own_files(worktree, read_ignored_times(worktree))
+    write_atomically(marker, json.dumps(sorted(own)))
+    has_ended = threading.Event()
+
+    def touch_marker() -> None:
+        with suppress(OSError):  # after a kill, the later files then count as the agent's
+            while not has_ended.wait(TOUCH_EVERY_S):
+                os.utime(marker)
+
+    threading.Thread(target=touch_marker, daemon=True).start()
+    try:
+        yield
+    finally:
+        has_ended.set()
+        times = {path: time for path, time in read_ignored_times(worktree).items() if path not in own}
+        write_atomically(worktree.own_git_dir / _COPIED_FILE, json.dumps(times))
+        marker.unlink()
+
+
+def list_own_files(worktree: Repository, times: dict[str, int]) -> set[str]:
+    """Return those of the ignored files that somebody other than Postroom has made or edited."""
+    written = {path for path, _ in times.items() - _read_copied_times(worktree).items()}
+    marker = worktree.own_git_dir / _PREPARING_FILE
+    with suppress(FileNotFoundError, ValueError):  # no `--prepare` was killed, or a power cut has emptied the file
+        earlier = set(json.loads(marker.read_bytes()))
+        killed_by_ns = marker.stat().st_mtime_ns + TOUCH_EVERY_S * 10**9
+        later = {path for path in written if (worktree.folder / path).lstat().st_ctime_ns > killed_by_ns}
+        written &= earlier | later
+    return written
+
+
+def read_ignored_times(worktree: Repository) -> dict[str, int]:
+    """Return `read_times` for the ignored files of a worktree and of its submodules."""
+    ignored = list_ignored(worktree)
+    for path in list_submodules(worktree):
+        if (worktree.folder / path / ".git").exists():
+            ignored += [f"{path}/{file}" for file in list_ignored(Repository(worktree.folder / path))]
+    return read_times(worktree.folder, ignored)
+
+
+def list_submodules(git: Repository) -> Iterator[str]:
+    """Yield the paths of the submodules, also of staged and of nested ones."""
+    for entry in git.records("ls-files", "--stage"):
+        if entry.startswith("160000 "):
+            path = entry.partition("\t")[2]
+            yield path
+            if (git.folder / path / ".git").exists():
+                yield from (f"{path}/{inner}" for inner in list_submodules(Repository(git.folder / path)))
+
+
+def _read_copied_times(worktree: Repository) -> dict[str, int]:
     with suppress(FileNotFoundError, ValueError):  # the copy was interrupted, so each file counts as new
         return dict(json.loads((worktree.own_git_dir / _COPIED_FILE).read_bytes()))
     return {}

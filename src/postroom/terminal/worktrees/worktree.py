@@ -17,11 +17,9 @@ from postroom.git.files import delete, locked
 from postroom.git.limits import some_of
 from postroom.git.repository import GitError, Repository
 from postroom.git.worktree_submodules import check_out_submodules
-from postroom.terminal.worktrees.provenance import AGENT_FILE, record_copy, record_worktree
+from postroom.terminal.worktrees.provenance import AGENT_FILE, UNFINISHED_FILE, record_copy, record_worktree
 
 BRANCH_PREFIX = "agent/"
-_UNFINISHED = "postroom-copying"
-"""In a worktree's git directory, until its copy is whole."""
 
 
 def provide_worktree(
@@ -32,11 +30,13 @@ def provide_worktree(
         with locked(clone.git_dir):  # `git worktree add` fails beside another one
             folder = find_worktree(clone, name)
             worktree = Repository(folder or _usual_folder(clone, name))
+            if folder is None or (worktree.own_git_dir / UNFINISHED_FILE).exists():
+                unlock_branch(clone, name)
             if folder is None:
-                _remove_abandoned(clone, worktree.folder)
+                remove_abandoned(clone, worktree.folder)
                 _add_worktree(clone, name, worktree)
         _restrict_access(worktree.folder, like=clone.folder)
-        if (worktree.own_git_dir / _UNFINISHED).exists():
+        if (worktree.own_git_dir / UNFINISHED_FILE).exists():
             say(f"Copying the ignored files of {clone.folder} into {name}'s worktree…")
             _copy_environment(clone, worktree, say, follows)
     except GitError as error:
@@ -55,7 +55,7 @@ def provide_worktree(
 def find_worktree(clone: Repository, name: str) -> Path | None:
     """Return an agent's folder. The agent may have switched its branch, and the user may have moved its folder."""
     usual_folder = _usual_folder(clone, name)
-    if _is_abandoned(clone, usual_folder):
+    if is_abandoned(clone, usual_folder):
         return None
     if (usual_folder / ".git").is_file() and Repository(usual_folder).git_dir == clone.git_dir:
         return usual_folder
@@ -63,7 +63,7 @@ def find_worktree(clone: Repository, name: str) -> Path | None:
     return Path(folder) if folder and os.path.isdir(folder) else None
 
 
-def _is_abandoned(clone: Repository, folder: Path) -> bool:
+def is_abandoned(clone: Repository, folder: Path) -> bool:
     """Return whether a launch was killed before it marked its new worktree. The folder then has no file to lose."""
     if folder.is_symlink() or not folder.is_dir() or set(os.listdir(folder)) - {".git"}:
         return False
@@ -71,16 +71,21 @@ def _is_abandoned(clone: Repository, folder: Path) -> bool:
     if not link.exists():
         return True
     own_git_dir = _find_git_dir(clone, folder)
-    return own_git_dir is not None and not any((own_git_dir / name).exists() for name in ("index", _UNFINISHED))
+    return own_git_dir is not None and not any((own_git_dir / name).exists() for name in ("index", UNFINISHED_FILE))
 
 
-def _remove_abandoned(clone: Repository, folder: Path) -> None:
+def remove_abandoned(clone: Repository, folder: Path) -> None:
     """git may have been killed too, and would then neither use nor remove what it has begun."""
-    if _is_abandoned(clone, folder):
+    if is_abandoned(clone, folder):
         own_git_dir = _find_git_dir(clone, folder)
         delete(folder)
         if own_git_dir:
             delete(own_git_dir)
+
+
+def unlock_branch(clone: Repository, name: str) -> None:
+    """Remove the lock that a killed git has left on the branch of an agent that has no whole worktree."""
+    (clone.git_dir / "refs/heads" / f"{BRANCH_PREFIX}{name}.lock").unlink(missing_ok=True)
 
 
 def _find_git_dir(clone: Repository, folder: Path) -> Path | None:
@@ -103,7 +108,7 @@ def _add_worktree(clone: Repository, name: str, worktree: Repository) -> None:
     branch = BRANCH_PREFIX + name
     folder = str(worktree.folder)
     if os.path.lexists(folder):
-        hint = "move it away, or choose another --name"
+        hint = "move it away, and repeat this command"
         raise Conflict(f"{folder} exists, and is no worktree of {clone.main_folder}", hint=hint)
     has_branch = bool(clone.resolve(f"refs/heads/{branch}"))
     arguments = [folder, branch] if has_branch else ["-b", branch, folder, "HEAD"]
@@ -115,8 +120,8 @@ def _add_worktree(clone: Repository, name: str, worktree: Repository) -> None:
         record_worktree(clone, worktree, name, has_made_branch=not has_branch)
         # Without `--force`, git refuses a folder that was deleted by hand and is still listed.
         clone.keeping_sparse()("worktree", "add", "--force", "--no-checkout", *arguments)
-        (worktree.own_git_dir / _UNFINISHED).touch()
         write_atomically(worktree.own_git_dir / AGENT_FILE, name)
+        (worktree.own_git_dir / UNFINISHED_FILE).touch()
         _check_out(clone, worktree)
     except BaseException:
         with suppress(GitError):  # git may not have got that far
@@ -149,8 +154,9 @@ def _restrict_access(folder: Path, *, like: Path) -> None:
 def _copy_environment(
     clone: Repository, worktree: Repository, say: Callable[[str], None], follows: Follows | None
 ) -> None:
+    for lock in worktree.own_git_dir.glob("*.lock"):  # no agent has worked here yet, so a killed launch has left it
+        lock.unlink()
     if not (worktree.own_git_dir / "index").exists():  # a launch was killed during the checkout
-        (worktree.own_git_dir / "index.lock").unlink(missing_ok=True)
         _check_out(clone, worktree)
     submodules = list(check_out_submodules(clone, worktree))
     inner = _list_ignored_in(clone, submodules)
@@ -164,7 +170,7 @@ def _copy_environment(
     relocation = Relocation({clone.folder, installed.origin}, worktree.folder, installed.followed)
     copy_installed(installed, relocation, worktree.folder)
     record_copy(worktree, installed.tops)
-    (worktree.own_git_dir / _UNFINISHED).unlink()
+    (worktree.own_git_dir / UNFINISHED_FILE).unlink()
     if installed.left_out:
         say(f"Not copied into the worktree: {some_of(installed.left_out)}")
 

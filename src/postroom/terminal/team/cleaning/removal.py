@@ -21,6 +21,7 @@ from postroom.terminal.team.cleaning.inventory import AgentPlace
 from postroom.terminal.team.cleaning.survey import REMOVED_COMMITS, Leftover, Survey, read_removed_commits, survey_clone
 from postroom.terminal.team.record import lock_team
 from postroom.terminal.worktrees.provenance import PREPARED_FILE, read_records
+from postroom.terminal.worktrees.worktree import remove_abandoned, unlock_branch
 
 COPY_TIMEOUT_S = 5
 """How long a check of an agent that was just stopped may take to end."""
@@ -148,6 +149,10 @@ class _Removal:
         is_prepared = bool(place.git_dir and (place.git_dir / PREPARED_FILE).exists())
         has_database = is_prepared and not Ledger(self._data, place.owners[0]).read()
         with locked(self._clone.git_dir):
+            unlock_branch(self._clone, place.record.name)
+            if place.is_abandoned:
+                remove_abandoned(self._clone, place.folder)
+                return
             if place.folder.exists():
                 delete(place.trash)
                 place.folder.rename(place.trash)

@@ -78,6 +78,7 @@ class _Judge:
         targets = [tips[name] for name in tips.keys() - of_agents] + read_remote_tips(clone, survey.warnings)
         commits = [tips[name] for name in of_agents if not name.startswith(_RUNNERS_PREFIX) or name in self._owners]
         commits += [place.head for place in self._places if place.head]
+        commits += [commit for place in self._places for commit in place.left_behind]
         handovers = {commit for ref, commit in refs.items() if ref.startswith(HANDED_OVER)}
         commits += [commit for ref, commit in refs.items() if ref.startswith(KEPT)]
         self._merged = MergedWork(clone, targets).select([*commits, *handovers, *read_removed_commits(clone)])
@@ -89,7 +90,12 @@ class _Judge:
         kept = {worktree.agent for worktree in worktrees if worktree.reason}
         branches = self._list_branches(kept)
         others = [*self._list_refs(kept), *self._list_folders(kept), *self._list_databases(kept)]
-        return [*worktrees, *branches, *others, *self._list_stashes()]
+        abandoned = [
+            Leftover(kind="worktree", name=str(place.folder), agent=place.record.name)
+            for place in self._places
+            if place.is_abandoned
+        ]
+        return [*abandoned, *worktrees, *branches, *others, *self._list_stashes()]
 
     def _describe_worktree(self, place: AgentPlace, git_dir: Path) -> Leftover:
         use = self._usage.of_folder(place.folder) or self._usage.of_agent(place.record.name)
@@ -106,6 +112,10 @@ class _Judge:
     def _judge_worktree(self, place: AgentPlace, git_dir: Path) -> str:
         folder = place.folder
         reasons = [] if place.head in self._merged else [UNMERGED]
+        for commit in place.left_behind:
+            if commit not in self._merged:
+                short = commit[:12]
+                reasons.append(f"{short} was committed on a detached HEAD (to keep it: git branch NAME {short})")
         if (git_dir / "locked").exists():
             reasons.append("it is locked")
         if not os.path.lexists(folder):
@@ -126,6 +136,7 @@ class _Judge:
 
     def _list_branches(self, kept: set[str]) -> Iterator[Leftover]:
         removed = {str(place.folder) for place in self._places if place.git_dir and place.record.name not in kept}
+        removed |= {str(place.folder) for place in self._places if place.is_abandoned}
         for branch, commit in self._tips.items():
             place = self._owners.get(branch)
             if not (place or branch.startswith(BRANCH_PREFIX)):

@@ -9,7 +9,7 @@ from postroom.git.limits import some_of
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository
 from postroom.git.uncommitted import commit_work
-from postroom.terminal.worktrees.provenance import read_copied_times, read_times
+from postroom.terminal.worktrees.provenance import UNFINISHED_FILE, list_own_files, list_submodules, read_times
 
 _OPERATIONS = {
     "rebase-merge": "rebase",
@@ -32,11 +32,14 @@ def find_unsaved(worktree: Repository, clone: Path, merged_trees: Collection[str
             return
     ignored = list_ignored(worktree)
     uncommitted = _list_uncommitted(worktree, ignored)
+    is_unfinished = (worktree.own_git_dir / UNFINISHED_FILE).exists()
+    if is_unfinished and not (worktree.own_git_dir / "index").exists():  # a launch was killed during the checkout
+        uncommitted.difference_update(worktree.records("ls-tree", "-r", "--name-only", "HEAD"))
     if uncommitted and _equals_handover(worktree, uncommitted, merged_trees):
         uncommitted = set()
     uncommitted |= _list_hidden_edits(worktree)
 
-    inner = list(_list_submodules(worktree))
+    inner = list(list_submodules(worktree))
     for path in inner:
         submodule = Repository(root / path)
         if not (submodule.folder / ".git").exists():  # git does not look into such a folder
@@ -50,8 +53,11 @@ def find_unsaved(worktree: Repository, clone: Path, merged_trees: Collection[str
         yield f"it has uncommitted files: {some_of(sorted(uncommitted))}"
 
     times = read_times(root, ignored)
-    if written := times.items() - read_copied_times(worktree).items():
-        yield f"it has ignored files that were made or edited there: {some_of(sorted(path for path, _ in written))}"
+    written = list_own_files(worktree, times)
+    if is_unfinished:  # the copy has not been recorded
+        written = {path for path in written if not os.path.lexists(clone / path)}
+    if written:
+        yield f"it has ignored files that were made or edited there: {some_of(sorted(written))}"
 
     folders = {str(folder) for path in times for folder in Path(path).parents[:-1]}
     for path in sorted({*inner, *ignored, *folders}):
@@ -89,16 +95,6 @@ def _list_hidden_edits(git: Repository) -> set[str]:
     skipped = [entry[2:] for entry in git.records("ls-files", "-v") if entry[0] in "hsS"]
     paths = [path for path in skipped if os.path.isfile(git.folder / path)]
     return {path for path in paths if git("hash-object", "--", path) != git("rev-parse", f":0:{path}")}
-
-
-def _list_submodules(git: Repository) -> Iterator[str]:
-    """Yield the paths of the submodules, also of staged and of nested ones."""
-    for entry in git.records("ls-files", "--stage"):
-        if entry.startswith("160000 "):
-            path = entry.partition("\t")[2]
-            yield path
-            if (git.folder / path / ".git").exists():
-                yield from (f"{path}/{inner}" for inner in _list_submodules(Repository(git.folder / path)))
 
 
 def _has_own_commits(git: Repository, *, original: Repository) -> bool:
