@@ -10,6 +10,9 @@ PATTERNS = {
     TroubleKind.USAGE_LIMIT: (
         rf"{STATUS}(402|429)\b|(usage|rate).limit|too many requests|quota|credit balance|out of credits|billing"
         r"|spend cap|resource.exhausted|hit your [\w' -]*limit|\(429\)"
+        # USAGE_LIMIT_ERROR_PREFIXES of Claude's Agent SDK
+        r"|you.ve (hit|reached) your|out of (extra )?usage|seat type doesn.t include (extra )?usage"
+        r"|usage allocation has been disabled|requires usage credits"
     ),
     TroubleKind.LOGIN: (
         rf"{STATUS}401\b|unauthorized|authentication|api.key|not logged in|(log|sign) ?in again|/login|refresh token"
@@ -25,6 +28,7 @@ PATTERNS = {
         r"|error loading config|failed to load \w+ configuration|configuration is invalid|model.?not.?found"
         r"|model is not (supported|available)|model .{0,80} (does not exist|is not found|is not available)"
         r"|with your ChatGPT plan, upgrade|is not in the sandbox's allow_hosts|refused to open a tunnel: 403"
+        r"|service is disabled for your org"
     ),
 }
 

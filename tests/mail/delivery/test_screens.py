@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from postroom.mail.delivery.programs import load_programs
+from postroom.programs.trouble import find_kind
 
 RULE = "─" * 40
 CLAUDE = f"\n{RULE}\n❯ %s\n{RULE}\n  ⏸ manual mode on"
@@ -137,6 +138,9 @@ FOOTER = "     ▣  \x1b[38;5;255mBuild\x1b[38;5;8m · stand-in\x1b[38;5;15m\n\n
         ("Claude Code", "● Bash(curl)\n  ⎿  API Error: 429\n✻ Simmering… (12s)" + CLAUDE % "", None),
         ("Claude Code", "● Bash(curl)\n  ⎿  API Error: 429\n  ⎿  Interrupted · What should I do?" + CLAUDE % "", None),
         ("Codex", CODEX_LIMIT + CODEX, CODEX_ERROR),
+        ("Codex", "› Hello\n\n■ You hit your spend cap." + CODEX, "You hit your spend cap."),
+        ("Codex", "› Hello\n\n■ Codex ran out of room in\nthe window." + CODEX, "Codex ran out of room in the window."),
+        ("Claude Code", "❯ Hello\n  ⎿  You've used 90% of your weekly limit" + CLAUDE % "", None),
         ("Codex", CODEX_LIMIT + "\n\n  Switch to luna?\n\n› 1. Switch\n  2. Keep current model", CODEX_ERROR),
         ("Codex", "◦ Reconnecting... 5/5 (23s • esc to interrupt)\n  └ status 503" + CODEX, "status 503, retried"),
         ("Codex", CODEX_LIMIT + "\n\n› Go on\n\n• It is done." + CODEX, None),
@@ -156,6 +160,29 @@ def test_only_the_programs_own_error_at_the_end_of_the_conversation_counts(tmp_p
         assert f"{error.message}, retried" == expected
     else:
         assert (error and error.message) == expected
+
+
+@pytest.mark.parametrize(
+    "message",
+    [  # USAGE_LIMIT_ERROR_PREFIXES of Claude's Agent SDK 0.3.362
+        "You've hit your monthly budget",
+        "You've reached your Fable 5 limit",
+        "You're out of usage credits",
+        "Your org is out of usage · add funds to continue",
+        "Your org is out of usage · contact your admin",
+        "Your seat type doesn't include usage credits",
+        "Your seat type doesn't include usage",
+        "Your usage allocation has been disabled by your admin",
+        "Your group's usage limit is set to $0",
+        "Fable 5 requires usage credits",
+        "You're out of extra usage",
+        "Your seat type doesn't include extra usage",
+    ],
+)
+def test_each_of_claudes_limits_is_seen_and_known_as_one(tmp_path, message):
+    [rules] = [rules for rules in load_programs(tmp_path / "none") if rules.title == "Claude Code"]
+    assert rules.read(f"❯ Hello\n  ⎿ \xa0{message}\n" + CLAUDE % "").error.message == message
+    assert find_kind(message) == "usage_limit"
 
 
 def test_users_may_add_and_replace_programs(tmp_path: Path) -> None:
