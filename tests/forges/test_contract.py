@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import suppress
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -9,7 +10,7 @@ from forges.proposing import create_pull_request
 from forges.support import brief, start
 from patience import PATIENCE_S
 from postroom.core import markup
-from postroom.forges import errors
+from postroom.forges import errors, http
 from postroom.forges.connect import connect, locate
 from standins.forges.driver import git
 
@@ -84,6 +85,24 @@ async def test_a_pull_request_from_creation_to_merge(hosted, forge):
     assert merged.ref == pull.ref
     assert not merged.open
     assert merged.merged
+
+
+@pytest.mark.parametrize("hosted", ["gitea"], indirect=True)
+async def test_gitea_is_not_asked_for_pull_requests_that_are_too_old(hosted, forge, monkeypatch):
+    pulls = [await publish(hosted, forge, head=f"postroom/{number}") for number in range(3)]
+    monkeypatch.setattr(type(forge), "_page", {"limit": 1})
+    pages = []
+
+    async def count(request, send):
+        if request.url.path.endswith("/pulls"):
+            pages.append(request.url)
+        return await send()
+
+    http.tap.set(count)
+    now = datetime.now(UTC)
+    assert await forge.find_pull_request("postroom/9", since=now + timedelta(days=2)) is None
+    assert len(pages) == 1
+    assert (await forge.find_pull_request("postroom/0", since=now + timedelta(hours=1))).ref == pulls[0].ref
 
 
 async def test_each_review_is_one_activity_with_its_line_comments(hosted, forge):

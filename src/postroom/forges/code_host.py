@@ -2,6 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Sequence
+from datetime import datetime
 
 from postroom.core.markup import code_span, shorten
 from postroom.forges.errors import ForgeError, Missing, Rejected
@@ -37,11 +38,16 @@ class CodeHost(ABC):
     @abstractmethod
     async def pull_request(self, number: int) -> PullRequest: ...
 
-    async def find_pull_request(self, head: str, *, include_closed: bool = False) -> PullRequest | None:
-        """Return the oldest open pull request from a branch of `push_target`, or else the newest closed one."""
+    async def find_pull_request(
+        self, head: str, *, include_closed: bool = False, since: datetime | None = None
+    ) -> PullRequest | None:
+        """Return the oldest open pull request from a branch of `push_target`, or else the newest closed one.
+
+        If none can have been opened before some time, `since` saves requests.
+        """
         target = await self.push_target(await self.repository())
         for closed in (False, True) if include_closed else (False,):
-            found = await self._pulls(target, head, closed=closed)
+            found = await self._pulls(target, head, closed=closed, since=since)
             if pulls := [each for each in found if (each.head_repository, each.head) == (target.id, head)]:
                 return min(pulls, key=lambda each: -each.number if closed else each.number)
         return None
@@ -178,7 +184,7 @@ class CodeHost(ABC):
     async def _is_protected(self, branch: str) -> bool: ...
 
     @abstractmethod
-    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
+    async def _pulls(self, target: Repository, head: str, *, closed: bool, since: datetime | None) -> list[PullRequest]:
         """List at least the open, or the closed and merged, pull requests from a branch of `push_target`."""
 
     @abstractmethod

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection
 from contextlib import suppress
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any, ClassVar
 from urllib.parse import quote
@@ -36,6 +36,8 @@ from postroom.forges.model import (
 
 _STATE_CHANGES = {"close": Action.CLOSED, "reopen": Action.REOPENED, "merge_pull": Action.MERGED}
 _VERDICTS = {"APPROVED": Verdict.APPROVED, "REQUEST_CHANGES": Verdict.CHANGES_REQUESTED}
+_CLOCK_ERROR = timedelta(days=1)
+"""How far the server's clock may be behind ours."""
 _DRAFT = "WIP: "
 _SCHEDULED, _UNSCHEDULED = "pull_scheduled_merge", "pull_cancel_scheduled_merge"
 _OURS = "postroom-screenshot-"
@@ -295,9 +297,18 @@ class Gitea(GitHubStyle):
     async def _pulls_into(self, base: str) -> list[PullRequest]:
         return await self._http.pages("pulls", self._pull, {"base_branch": base, "state": "open", **self._page})
 
-    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
-        """Gitea cannot filter by head."""
-        return await self._http.pages("pulls", self._pull, {"state": "closed" if closed else "open", **self._page})
+    async def _pulls(self, target: Repository, head: str, *, closed: bool, since: datetime | None) -> list[PullRequest]:
+        """Gitea cannot filter by head, and lists the newest first.
+
+        Its route `pulls/{base}/{head}` needs the base, and gives any one of a branch's pull requests.
+        """
+        pulls = await self._http.pages(
+            "pulls",
+            lambda raw: (datetime.fromisoformat(raw["created_at"]), self._pull(raw)),
+            {"state": "closed" if closed else "open", **self._page},
+            until=lambda dated: since is not None and dated[0] < since - _CLOCK_ERROR,
+        )
+        return [pull for _, pull in pulls]
 
     async def _submit_review(self, number: int, review: NewReview) -> None:
         """Gitea would also submit the account's pending review: a person's draft, or the rest of a failed request."""

@@ -228,7 +228,7 @@ class GitHub(GitHubStyle):
         sibling = {"head_repo": fork.name} if owner == owner_of(fork.parent).lower() else {}
         return {"maintainer_can_modify": owner == (await self.account()).lower(), **sibling}
 
-    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
+    async def _pulls(self, target: Repository, head: str, *, closed: bool, since: datetime | None) -> list[PullRequest]:
         query = {"head": f"{owner_of(target.name)}:{head}", "state": "closed" if closed else "open", **self._page}
         return await self._http.pages("pulls", self._pull, query)
 

@@ -290,7 +290,7 @@ class GitLab(Forge):
             notes = with_parents(notes, await self._http.pages(f"{path}/discussions", _note_ids, self._page))
         return found + note_activities(issue, notes, now=now)
 
-    async def _pulls(self, target: Repository, head: str, *, closed: bool) -> list[PullRequest]:
+    async def _pulls(self, target: Repository, head: str, *, closed: bool, since: datetime | None) -> list[PullRequest]:
         pulls = await self._http.pages(
             "merge_requests", _read_pull, {"source_branch": head, "scope": "all", **self._page}
         )

@@ -295,7 +295,7 @@ class MemoryForge(Forge):
     async def open_pulls(self):
         return await self._find_pulls(state="open")
 
-    async def _pulls(self, target, head, *, closed):
+    async def _pulls(self, target, head, *, closed, since):
         return [pull for pull in await self._find_pulls(head=head) if pull.open != closed]
 
     async def _pulls_into(self, base):

@@ -4,6 +4,7 @@ import os
 import shlex
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import datetime
 from graphlib import TopologicalSorter
 from typing import Any, NamedTuple
 
@@ -36,6 +37,7 @@ class FinishedPlan:
     changes: str = ""
     """The results since the pull request was last published."""
     task: str = ""
+    created_at: datetime | None = None
     start: PlanStart | None = None
     pull_request: PlanPull | None = None
     step: str = ""
@@ -85,6 +87,7 @@ def read_plan(git: Repository, plan: dict[str, Any]) -> FinishedPlan:
         heading=_read_field(first_result, "title"),
         changes="\n\n".join(map(describe_result, list(results.values())[published:])).strip(),
         task=plan["task"] or "",
+        created_at=datetime.fromisoformat(plan["created_at"]),
         start=PlanStart(**plan["start"]) if plan["start"] else None,
         pull_request=pull,
         step=result["step"],

@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import quote, urlencode
 
@@ -34,9 +35,9 @@ class PullRequests:
         self._location = location
         self._token = token
 
-    async def find(self, branch: str) -> PullRequest | None:
+    async def find(self, branch: str, *, since: datetime | None) -> PullRequest | None:
         async with connect(self._location, self._token) as forge:
-            return await forge.find_pull_request(branch, include_closed=True)
+            return await forge.find_pull_request(branch, include_closed=True, since=since)
 
     async def has_fork(self) -> bool:
         """Whether the location's `fork` really is one."""
@@ -110,7 +111,7 @@ def write_body(proposal: Proposal) -> str:
 async def _await_pull(forge: Forge, branch: str, sent_at: float) -> PullRequest | None:
     deadline = min(sent_at, time.time()) + SETTLE_S
     while True:
-        pull = await forge.find_pull_request(branch)
+        pull = await forge.find_pull_request(branch, since=datetime.fromtimestamp(sent_at, UTC))
         if pull or time.time() >= deadline:
             return pull
         await asyncio.sleep(POLL_S)

@@ -184,7 +184,7 @@ class _Publisher:
         for branch, following in itertools.pairwise(_number_names(first)):
             if branch == self._remote.default_branch:
                 continue
-            pull = asyncio.run(self._pulls.find(branch)) if self._pulls else None
+            pull = asyncio.run(self._pulls.find(branch, since=self._plan.created_at)) if self._pulls else None
             if pull and (pull.open or self._was_in(pull)):
                 return branch, pull
             if pull:
