@@ -118,7 +118,7 @@ class Membership:
                 confinement=replace(launch.confinement, databases=originals),
                 databases=CheckDatabases(ledger, originals),
             )
-        except (OSError, Unavailable) as error:
+        except (OSError, Invalid, Unavailable) as error:
             remedy = f" To try again: {launch.own_prepare}" if launch.own_prepare else ""
             return [f"Your database could not be renewed for this plan: {error}.{remedy}"]
         return ["This is another plan, so your database is a new one"]

@@ -62,7 +62,7 @@ def prepare_worktree(
     confinement: Confinement,
     databases: CheckDatabases,
 ) -> None:
-    """Run the command in the present folder, unless it has passed for the same database. Raise Unavailable."""
+    """Run the command in the present folder, unless it has passed for the same database. Raise PostroomError."""
     filled = templates.fill(values)
     for path in filter(is_settings_file, list_ignored(worktree)):
         replace_values(worktree.folder / path, filled.for_file(path))

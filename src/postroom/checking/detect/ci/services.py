@@ -11,6 +11,7 @@ from postroom.checking.detect.candidates.folder import Folder, table
 from postroom.checking.detect.ci import documents
 from postroom.checking.detect.ci.model import Unusable
 from postroom.core.checks import MAX_SERVICES, SERVICE_PORTS, Service, port_of
+from postroom.core.dotenv import parse_values
 
 _KINDS = {"postgresql": "postgres|postgis|pgvector|timescale", "redis": "redis|valkey", "mysql": "mysql|maria"}
 _OTHER_TOOL = re.compile(r"admin|exporter|commander|insight|backup|postgrest|bouncer")
@@ -119,7 +120,7 @@ def _read_container(name: str, container: dict[str, Any], values: dict[str, str]
 
 def read_variables(folder: Folder, file: str) -> dict[str, str]:
     """Read a file such as `.env`."""
-    return {name: value.strip("\"' ") for name, value in re.findall(r"(?m)^(\w+)=(.*)", folder.text(file))}
+    return dict(parse_values(folder.text(file)))
 
 
 def without_host(service: Service) -> Service:
