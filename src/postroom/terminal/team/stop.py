@@ -27,7 +27,7 @@ def stop_team(team: Team, window: Window) -> list[str]:
     try:
         team.save()
     except OSError as error:  # as on a full disk, which the agents may be filling
-        warn(f"the stop cannot be recorded ({error.strerror}), so hints may suggest to start this team again.")
+        warn(f"the stop cannot be recorded ({error.strerror}). Repeat this command once there is room.")
     running = {name for name, pane in window.list_panes().items() if not pane.is_dead}
     running |= {member.name for member in team.members if find_process(member.process)}
     window.close()
