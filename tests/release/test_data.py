@@ -110,7 +110,7 @@ async def check_screenshots_show(post, admin, expected):
 async def check_colleagues_continue(post, admin, expected):
     async with sign_in(admin, post.settings.socket) as browser:
         assert expected["steering"] in (await browser.get(f"/runs/{expected['run']}")).text
-        await browser.post(expected["invitation"])
+        await browser.post(expected["invitation"], data={"replace": "admin"})
     roles = {token["name"]: token["role"] for token in await admin.request("GET", "/v1/tokens")}
     assert roles["guest"] == "reader"
 

@@ -7,6 +7,7 @@ _DESCRIPTIONS = {
     "^(ses_": "an opencode session ses_ID, a pane tmux:SOCKET:PID:%PANE, or inbox",
     "^([0-9]{1,18})-": "the next_cursor of an earlier page",
     "^pid:": "a process as pid:MACHINE:PID:START",
+    "^/[^": "an absolute path",
     "^take-": "take- followed by eight hexadecimal digits",
     "^[^-]": "not empty, and not starting with -",
 }

@@ -110,8 +110,9 @@ async def test_a_reader_sees_the_work_without_credentials_or_buttons(project, re
     answers = await read_everything(reader, project, run)
     for route, answer in answers.items():
         assert answer.status_code == 200, route
-        for text in (*credentials, "of-the-registry", "<form"):
+        for text in (*credentials, "of-the-registry"):
             assert text not in answer.text, route
+        assert "<form" not in answer.text.partition("<footer>")[0], route  # that has Sign out
     for link in {link for answer in answers.values() for link in re.findall('href="(/[^"]*)"', answer.text)}:
         assert (await reader.get(link, follow_redirects=True)).status_code == 200, link
     assert answers["/v1/runs/{id}"].json()["title"] == "Revoke [redacted] [redacted] [redacted]"

@@ -3,7 +3,6 @@
 import asyncio
 import re
 from collections.abc import Sequence
-from datetime import UTC, datetime
 from typing import Any
 
 from postroom.core.markup import MAX_QUOTE, clip, marker_of, prose
@@ -97,8 +96,7 @@ class Publisher:
         if is_here and work.run.is_review:
             return await _post_review(work, record)
         if attempt.is_repeat and work.run.branch:
-            since = datetime.fromtimestamp(todo.created_at / 1000, UTC)
-            pull = await work.forge.find_pull_request(remote_branch(work.run), include_closed=True, since=since)
+            pull = await work.forge.find_pull_request(remote_branch(work.run), include_closed=True)
             if pull and marker_of(pull.body) == work.marker:
                 return await self._writer.announce(work, pull, pull.head_sha)
         await Ledger(self._todos.db).hold(origin.subject)  # it is decided anew
