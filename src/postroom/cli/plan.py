@@ -1,7 +1,9 @@
 """`postroom plan`, and the commands that it shares with `postroom todo`."""
 
+import os
 import re
 import sys
+from pathlib import Path
 from typing import Any
 
 import click
@@ -13,7 +15,9 @@ from postroom.cli.tree import draw_tree
 from postroom.cli.work import draw_requirements
 from postroom.core import caller
 from postroom.core.files import decode, expand_path, normalize_newlines
+from postroom.core.repository import find_root
 from postroom.core.request import call, call_with_checkout
+from postroom.core.teams import read_team_id
 from postroom.core.text import printable
 from postroom.errors import Forbidden, Invalid, NotFound, TooLarge
 from postroom.queue.plans.plan_file import MAX_BYTES, parse, show_state
@@ -85,7 +89,7 @@ def list_plans(**wanted: Any) -> None:
 @click.argument("id", type=Id("plan"), required=False)
 @click.option("--diff", is_flag=True, help="Print the diff of the plan's result instead.")
 def show(id: str | None, diff: bool) -> None:
-    """Show a plan as a tree, by default the newest. A todo's id shows the graph that it belongs to."""
+    """Show a plan as a tree, by default the newest that is not another team's. A todo's id shows its graph."""
     id = _find_newest() if id is None else id
     if not diff:
         show_graph(id)
@@ -179,9 +183,17 @@ def _find_newest() -> str:
     plans = call("GET", "/v1/plans", limit=20)["plans"]
     if not plans:
         raise NotFound("there is no plan yet", hint="postroom todo list")
+    if team_id := _read_team_of(os.curdir):
+        plans = [plan for plan in plans if _read_team_of(plan["directory"]) in ("", team_id)]
+        if not plans:
+            raise NotFound("the newest plans belong to other teams", hint="postroom plan list")
     if unfinished := [short(plan["id"]) for plan in plans[1:] if plan["state"] in ("running", "stuck")]:
         click.echo(f"Other plans are unfinished too, such as {unfinished[0]}: postroom plan list", err=True)
     return str(plans[0]["id"])
+
+
+def _read_team_of(folder: str | None) -> str:
+    return read_team_id(find_root(Path(folder).absolute())) if folder else ""
 
 
 def _read(file: str, most: int) -> str:

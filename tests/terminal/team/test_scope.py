@@ -43,10 +43,29 @@ def test_names_mean_the_members_of_the_own_team(office, tmp_path):
 
     office.hears("lead-2", "Posts work")
     assert "team-blog has no bob" in office.run("send", "bob", "Hello", folder=blog, code=1)
+    assert "team-blog has no bob" in office.run("todo", "create", "team-blog", "X", "--for", "bob", code=1)
     office.run("send", "ann", "For the shop")
     office.hears("ann", "For the shop")
     assert len(office.prompts("ann")) == 1
     assert not any("Posts work" in prompt for prompt in office.prompts("lead"))
+
+    office.run("team", "start", "Sell gift cards")
+    office.run("team", "start", "Write a post", folder=blog)
+    assert office.ask("plan", "show")["title"] == "Sell gift cards"
+
+
+def test_a_member_on_another_branch_keeps_its_worktree_after_a_rename(office):
+    office.start()
+    office.run("team", "stop")
+    worktree = office.shop.with_name(f"{office.shop.name}-ann")
+    sh(worktree, "git checkout -q --detach; echo unsaved > notes")
+    made_at = (worktree / ".git").stat().st_mtime_ns
+    office.shop = office.shop.rename(office.shop.with_name("store"))
+
+    office.run("team", "start")
+
+    assert not office.shop.with_name("store-ann").exists()
+    assert (worktree / ".git").stat().st_mtime_ns == made_at  # so its conversation is still found
 
 
 def test_the_waiting_work_and_mail_of_a_removed_team_end_with_it(office):
@@ -69,7 +88,6 @@ def test_the_waiting_work_and_mail_of_a_removed_team_end_with_it(office):
         "from admin to lead: Use integers",
     ]
     assert report["kept"] == []
-    wait_until(lambda: "has finished" in office.run("message", "list", "--json"))
     office.behave()
     office.run("team", "start", "Add coupons")
     step = office.hears_task("Add coupons")

@@ -38,11 +38,20 @@ class Teams:
         return member or name
 
     def resolve_assignee(self, queue: str, name: str) -> str:
-        """Return whom a name means in a queue. No other team's member could claim a todo there."""
+        """Return whom a name means in a queue. Raise NotFound for a member of another team, who cannot claim there."""
         if not queue.startswith(TEAM_PREFIX):
             return name
-        team = next((roster for roster in self._list_rosters() if roster.queue == queue), None)
-        return (team.find_member(name) if team else None) or name
+        rosters = self._list_rosters()
+        team = next((roster for roster in rosters if roster.queue == queue), None)
+        if team is None:
+            return name
+        if member := team.find_member(name):
+            return member
+        for other in rosters:
+            if name in other.members:
+                hint = f"name one of {', '.join(team.members)}"
+                raise NotFound(f"{queue} has no {name}: that name belongs to {other.queue}", hint=hint)
+        return name
 
     async def list_stopped(self) -> set[str]:
         """Return the members of the teams that were stopped on purpose, unless others have taken their names."""

@@ -102,6 +102,8 @@ async def _notify(id: str, results: Sequence[PlanResult] | None, tx: Transaction
     if stored.task and (leads := await store.ids("assignee", id=id, ref=TASK)):
         if plan.state == "done":  # the lead has just finished it
             return []
+        if plan.counts == {"cancelled": 1}:  # the lead has either not begun, or has been told to stop
+            return []
         [recipient] = leads
     counts = ", ".join(f"{count} {status}" for status, count in sorted(plan.counts.items()))
     body = f"The plan {id} {NEWS[plan.state]}. Steps: {counts}.\n{plan.title}"

@@ -48,7 +48,11 @@ def _follow(team: Team, clone: Repository) -> None:
         beside_clone = os.path.normpath(clone.folder / os.path.relpath(record.folder, team.moved_from))
         if not os.path.lexists(record.folder) and os.path.isfile(f"{beside_clone}/.git"):
             moves[record.folder] = beside_clone
+    links = [Path(moves.get(record.folder, record.folder), ".git") for record in records]
+    made_at = {link: link.stat().st_mtime_ns for link in links if link.is_file()}
     clone("worktree", "repair", *(new for new in moves.values() if new != team.clone))
+    for link, time_ns in made_at.items():  # an agent resumes only conversations that are newer than this file
+        os.utime(link, ns=(time_ns, time_ns))
     _keep_repository_name(team, clone)
     call_internal("POST", "/v1/plans/moves", {"folders": moves})
 

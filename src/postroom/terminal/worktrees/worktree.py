@@ -53,14 +53,24 @@ def provide_worktree(
 
 
 def find_worktree(clone: Repository, name: str) -> Path | None:
-    """Return an agent's folder. The agent may have switched its branch, and the user may have moved its folder."""
+    """Return an agent's folder. The agent may have switched its branch, and its folder or the clone may have moved."""
     usual_folder = _usual_folder(clone, name)
     if is_abandoned(clone, usual_folder):
         return None
     if (usual_folder / ".git").is_file() and Repository(usual_folder).git_dir == clone.git_dir:
         return usual_folder
+    for git_dir, moved in list_worktrees(clone).items():
+        marker = git_dir / AGENT_FILE
+        if marker.exists() and marker.read_text() == name and (moved / ".git").is_file():
+            return moved
     folder = clone("for-each-ref", "--format=%(worktreepath)", f"refs/heads/{BRANCH_PREFIX}{name}")
     return Path(folder) if folder and os.path.isdir(folder) else None
+
+
+def list_worktrees(clone: Repository) -> dict[Path, Path]:
+    """Map the git directory of each linked worktree to its folder, which may be gone."""
+    files = clone.git_dir.glob("worktrees/*/gitdir")
+    return {file.parent: (file.parent / file.read_text().removesuffix("\n")).parent.resolve() for file in files}
 
 
 def is_abandoned(clone: Repository, folder: Path) -> bool:

@@ -9,7 +9,7 @@ from postroom.checking.local_copy.templates import choose_name
 from postroom.git.repository import Git, Repository
 from postroom.terminal.checker.bases import DefaultBranch
 from postroom.terminal.worktrees.provenance import AGENT_FILE, WorktreeRecord, read_records
-from postroom.terminal.worktrees.worktree import BRANCH_PREFIX, is_abandoned
+from postroom.terminal.worktrees.worktree import BRANCH_PREFIX, is_abandoned, list_worktrees
 
 _REFLOG = ("log", "--walk-reflogs", "--no-show-signature", "--date=unix", "--format=%gd %gs")
 _SWITCH = re.compile(r"@\{(\d+)\} checkout: moving from \S+ to (\S+)$", re.MULTILINE)
@@ -46,12 +46,6 @@ class AgentPlace:
     def trash(self) -> Path:
         """The name of the folder while it is being deleted."""
         return self.folder.with_name(f".{self.folder.name}.postroom-removed")
-
-
-def list_worktrees(clone: Repository) -> dict[Path, Path]:
-    """Map the git directory of each linked worktree to its folder, which may be gone."""
-    files = clone.git_dir.glob("worktrees/*/gitdir")
-    return {file.parent: (file.parent / file.read_text().removesuffix("\n")).parent.resolve() for file in files}
 
 
 def list_places(clone: Repository, tips: dict[str, str]) -> list[AgentPlace]:

@@ -14,12 +14,12 @@ from postroom.checking.local_copy.folder import list_local_folders
 from postroom.git.repository import Repository
 from postroom.terminal.checker.bases import BASES, HANDED_OVER, KEPT, ref_of
 from postroom.terminal.checker.claims import ClaimLog
-from postroom.terminal.team.cleaning.inventory import AgentPlace, list_places, list_worktrees
+from postroom.terminal.team.cleaning.inventory import AgentPlace, list_places
 from postroom.terminal.team.cleaning.merged import MergedWork, read_remote_tips
 from postroom.terminal.team.cleaning.unsaved import find_unsaved
 from postroom.terminal.team.cleaning.usage import read_usage
 from postroom.terminal.team.record import find_team
-from postroom.terminal.worktrees.worktree import BRANCH_PREFIX
+from postroom.terminal.worktrees.worktree import BRANCH_PREFIX, list_worktrees
 
 REMOVED_COMMITS = "postroom/removed-commits"
 """In the clone's git directory. A worker that was kept may be merged only through the lead's removed commit."""
