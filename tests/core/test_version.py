@@ -28,6 +28,6 @@ async def test_the_document_marks_the_routes_of_checkers_and_supervisors(post):
                 internal.add(f"{method.upper()} {path}")
                 assert VERSION_HEADER in [parameter["name"] for parameter in operation["parameters"]]
     of_checkers = {route for route in internal if " /v1/checkers" in route}
-    assert (len(of_checkers), len(internal)) == (7, 11)
-    of_plans = {"PUT /v1/plans/{id}/start", "PUT /v1/plans/{id}/pull-request"}
+    assert (len(of_checkers), len(internal)) == (7, 12)
+    of_plans = {"PUT /v1/plans/{id}/start", "PUT /v1/plans/{id}/pull-request", "POST /v1/plans/moves"}
     assert internal - of_checkers - of_plans == {"POST /v1/runs/{id}", "POST /v1/runs/{id}/progress"}

@@ -22,6 +22,7 @@ NOT_TRIED = {"/v1/stream", "/v1/tokens", "/v1/tokens/{name}"}
 """The first one has no end, and the others could take away the token that the test uses."""
 RULES = "no provider|no adapter|name one recipient|either to or channel|cannot be the name|cannot hold|can hold|9999"
 RULES += '|"(cron|timezone|after)"|which is not a step|names a queue|(two|several) steps|path of the application'
+RULES += "|give the name of a test|give at least one step|a requirement is a sentence|stands for a requirement"
 RULES += '|whole id of a commit|Unexpected keyword argument","field":"work'  # responses share that open schema
 """What no JSON schema can say."""
 LOOSE = '"type": ["number", "boolean", "string"]'

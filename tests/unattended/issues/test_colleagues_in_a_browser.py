@@ -87,7 +87,7 @@ async def test_from_a_text_box_to_the_log_behind_a_pull_request(chromium, gitea,
     await colleague.get_by_role("link", name="The run, with its log").click()
     await shows(colleague, "Done as asked: Round to cents")
     await expect(colleague).to_have_url(re.compile("/runs/run_"))
-    await expect(colleague.locator("form")).to_have_count(0)
+    await expect(colleague.locator("main form")).to_have_count(0)
 
     await admin.get_by_role("link", name="Colleagues").click()
     await shows(admin, "Who has access")

@@ -27,7 +27,7 @@ from unattended.issues.publishing.project import FIX, Project, settle
 PRIVATE = "the-merger-with-Initech"
 PASSWORD = "pa55&<word>-of-the-registry"
 LEAKED = "ghp_" + "aB3dE6" * 6
-SIGN_IN = {"/sign-in", "/join"}
+SIGN_IN = {"/sign-in", "/sign-out", "/join"}
 """These take a code instead of a token."""
 
 

@@ -61,7 +61,8 @@ def test_the_new_test_and_the_line_that_never_ran_are_named(shop, command):
 def test_one_old_failure_behind_turbo_does_not_make_the_base_red(shop):
     (shop / "packages/tax/test/old.test.js").write_text(f"{OLD_TEST}it('is old', () => {{ expect(1).toBe(2); }});\n")
     sh(shop, "git add -A; git commit -qm old")
-    report = check_change(shop, FIX, setup=SETUP, check=f"{VARIABLES} turbo run test")
+    # Without --continue, turbo ends the other package's tests if they are the slower ones.
+    report = check_change(shop, FIX, setup=SETUP, check=f"{VARIABLES} turbo run test --continue")
     print(report.to_markdown())
     assert report.has_passed
     assert statuses(report)["is old"] == "still_fails"
