@@ -234,3 +234,15 @@ async def test_an_invitation_outlasts_a_reload_and_a_double_click_and_its_end_cl
     await page.get_by_text("Sign out", exact=True).click()
     await page.get_by_role("button", name="Sign out this browser").click()
     await expect(page.locator("h1")).to_contain_text("To sign in")
+
+
+async def test_a_form_keeps_its_fields_when_what_it_edits_is_removed(opened):
+    page, admin = opened
+    await admin.request("PUT", "/v1/schedules/sweep", {"queue": "q", "title": "Sweep", "cron": "@daily"})
+    await page.goto("/schedules/edit?name=sweep")
+    await page.get_by_label("Title of its todos").fill("Sweep twice")
+    await admin.request("DELETE", "/v1/schedules/sweep")
+    await refresh(page)
+    await page.get_by_role("button", name="Save").click()
+    await expect(page.get_by_role("alert")).to_contain_text("was removed")
+    await expect(page.get_by_label("Title of its todos")).to_have_value("Sweep twice")

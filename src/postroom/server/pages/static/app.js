@@ -66,7 +66,8 @@ const leave = fresh => {
 const refresh = async () => {
   // A page names a [data-url] if its own address would show something else later.
   const answer = await fetch(one('main').dataset.url ?? location.href, { signal: AbortSignal.timeout(60_000) });
-  const isGone = [401, 403, 404].includes(answer.status);
+  // A page that is only a form outlasts what it edits, since sending it gives the reason and keeps every field.
+  const isGone = [401, 403].includes(answer.status) || (answer.status === 404 && one('main').hasAttribute('data-live'));
   if (!(answer.ok || isGone) || paused) return;
   const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html');
   addCopyButtons(fresh);
