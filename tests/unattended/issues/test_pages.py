@@ -41,6 +41,13 @@ async def test_the_list_tells_a_passing_check_from_a_failing_one(talk, browser):
     await talk.opened()
     page = await read_text(browser, "/issues")
     assert "Check passed" in page
+    assert "unchecked" not in page
+    later_round = """
+        insert into ledger_rounds (todo_id, subject, title, state, program, runs, tokens, evidence, created_at)
+        select 'td_later', subject, title, 'done', program, 1, 0, '[]', created_at + 1 from ledger_rounds
+    """
+    await talk.state.database.transaction(lambda tx: tx.execute(later_round))
+    assert "Last round unchecked. Before it:Check passed" in await read_text(browser, "/issues")
     await talk.state.database.transaction(
         lambda tx: tx.execute("update ledger_rounds set check_exit_code = 1, evidence = '[]'")
     )
