@@ -5,6 +5,7 @@ packets. psycopg sends every round trip through `wait`, including commits, COPY 
 """
 
 import time
+from functools import cached_property
 from typing import Any, TypeVar
 
 import psycopg
@@ -63,6 +64,11 @@ class Connection(psycopg.AsyncConnection[Row]):
     planned_at = 0.0
     was_slow = False
 
+    @cached_property
+    def _cursor(self) -> psycopg.AsyncCursor[Row]:
+        """A cursor keeps its type adapters for as long as it runs the same statement."""
+        return self.cursor(binary=True)
+
     async def run(self, sql: str, values: dict[str, Any]) -> tuple[list[Row], int]:
         """Return the rows of a statement, and how many it has affected.
 
@@ -73,11 +79,15 @@ class Connection(psycopg.AsyncConnection[Row]):
         if self.was_slow and self.prepare_threshold is not None and started - self.planned_at > REPLAN_INTERVAL_S:
             await self.execute("discard plans", prepare=False)
             self.planned_at = started
-        is_large = any(type(value) is str and len(value) > LARGE_VALUE for value in values.values())
-        cursor = await self.cursor(binary=True).execute(sql, values, prepare=False if is_large else None)
+        if any(type(value) is str and len(value) > LARGE_VALUE for value in values.values()):
+            cursor = await self.cursor(binary=True).execute(sql, values, prepare=False)
+        else:
+            cursor = await self._cursor.execute(sql, values)
         self.used_at = time.monotonic()
         self.was_slow = self.used_at - started > SLOW_S
         rows = [] if cursor.rownumber is None else await cursor.fetchall()  # `description` is slow to build
+        if cursor.pgresult:
+            cursor.pgresult.clear()  # or a large result would stay in memory until the next statement
         return rows, cursor.rowcount
 
     async def wait(self, gen: PQGen[T], interval: float = POLL_INTERVAL_S, timeout: float | None = None) -> T:

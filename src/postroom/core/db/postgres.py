@@ -13,7 +13,7 @@ from typing import Any, Self, TypeVar
 
 import psycopg
 from psycopg import errors
-from psycopg_pool import AsyncConnectionPool, PoolTimeout
+from psycopg_pool import PoolTimeout
 
 from postroom.core.db.connections import (
     REPLY_MARGIN_S,
@@ -37,6 +37,7 @@ from postroom.core.db.engine import (
     refuse_nesting,
 )
 from postroom.core.db.notify import PostgresSignals
+from postroom.core.db.pool import Pool, is_idle
 from postroom.core.db.schema import Importer, import_if_foreign, pending_migrations
 from postroom.core.db.tasks import stop_tasks
 from postroom.core.locks import is_joined
@@ -97,7 +98,7 @@ class PostgreSQL:
         self.marks = MARKS
         self.fault: str | None = None
         self.options = {**connect_options(url), "autocommit": True, "prepare_threshold": None}
-        self.pool: AsyncConnectionPool[Connection] = AsyncConnectionPool(
+        self.pool = Pool(
             url,
             min_size=2,
             max_size=CONNECTIONS,
@@ -181,7 +182,7 @@ class PostgreSQL:
 
     async def _check(self, connection: Connection) -> None:
         """Ping a connection that has been idle, before the pool hands it out."""
-        if time.monotonic() - connection.used_at > 1:
+        if is_idle(connection):
             try:
                 await connection.ping()
             finally:
