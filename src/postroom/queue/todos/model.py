@@ -4,7 +4,7 @@ Times are milliseconds since 1970 by the database's clock, and durations are sec
 """
 
 import hashlib
-from dataclasses import KW_ONLY, dataclass, replace
+from dataclasses import KW_ONLY, dataclass, fields, replace
 from typing import Annotated, Any, Literal
 
 from pydantic import Field
@@ -268,58 +268,58 @@ class Todo:
         return commits
 
     def as_json(self) -> dict[str, Any]:
-        """Return what pydantic would, in a quarter of the time."""
-        return {
-            "id": self.id,
-            "queue": self.queue,
-            "title": self.title,
-            "kind": self.kind,
-            "source": self.source,
-            "event_id": self.event_id,
-            "payload": from_json(self.payload) if self.payload else None,
-            "priority": self.priority,
-            "assignee": self.assignee,
-            "idempotency_key": self.idempotency_key,
-            "state": self.state,
-            "available_at": None if self.available_at is None else show_time(self.available_at),
-            "attempt": self.attempt,
-            "max_attempts": self.max_attempts,
-            "owner": self.owner,
-            "lease_id": self.lease_id,
-            "lease_s": self.lease_s,
-            "renewed_at": None if self.renewed_at is None else show_time(self.renewed_at),
-            "renewed_by": self.renewed_by,
-            "lease_expires_at": None if self.lease_expires_at is None else show_time(self.lease_expires_at),
-            "claim_key": self.claim_key,
-            "follows": self.follows,
-            "result": from_json(self.result) if self.result else None,
-            "reason": self.reason,
-            "note": self.note,
-            "created_by": self.created_by,
-            "created_at": show_time(self.created_at),
-            "updated_at": show_time(self.updated_at),
-            "claimed_at": None if self.claimed_at is None else show_time(self.claimed_at),
-            "completed_at": None if self.completed_at is None else show_time(self.completed_at),
-            "dismissed_at": None if self.dismissed_at is None else show_time(self.dismissed_at),
-            "subject": self.subject,
-            "blocked": self.blocked,
-            "trusted": self.trusted,
-            "approved_by": self.approved_by,
-            "approved_at": None if self.approved_at is None else show_time(self.approved_at),
-            "repository": self.repository,
-            "work": render(self.work) if self.work else None,
-            "requirements": render(list(self.requirements)) if self.requirements else [],
-            "followed_by": self.followed_by,
-            "attempts": render(list(self.attempts)) if self.attempts else [],
-            "rejections": render(list(self.rejections)) if self.rejections else [],
-            "next_retry_at": None if self.next_retry_at is None else show_time(self.next_retry_at),
-            "questions": render(list(self.questions)) if self.questions else [],
-            "after": render(list(self.after)) if self.after else [],
-            "merge_command": self.merge_command,
-            "warnings": list(self.warnings),
-            "check": render(self.check) if self.check else None,
-            "plan_title": self.plan_title,
-        }
+        """Return what pydantic would, only faster. To fill a copy is also faster than a literal of this size."""
+        shown = _SHOWN_FIELDS.copy()
+        shown["id"] = self.id
+        shown["queue"] = self.queue
+        shown["title"] = self.title
+        shown["kind"] = self.kind
+        shown["source"] = self.source
+        shown["event_id"] = self.event_id
+        shown["payload"] = from_json(self.payload) if self.payload else None
+        shown["priority"] = self.priority
+        shown["assignee"] = self.assignee
+        shown["idempotency_key"] = self.idempotency_key
+        shown["state"] = self.state
+        shown["available_at"] = None if self.available_at is None else show_time(self.available_at)
+        shown["attempt"] = self.attempt
+        shown["max_attempts"] = self.max_attempts
+        shown["owner"] = self.owner
+        shown["lease_id"] = self.lease_id
+        shown["lease_s"] = self.lease_s
+        shown["renewed_at"] = None if self.renewed_at is None else show_time(self.renewed_at)
+        shown["renewed_by"] = self.renewed_by
+        shown["lease_expires_at"] = None if self.lease_expires_at is None else show_time(self.lease_expires_at)
+        shown["claim_key"] = self.claim_key
+        shown["follows"] = self.follows
+        shown["result"] = from_json(self.result) if self.result else None
+        shown["reason"] = self.reason
+        shown["note"] = self.note
+        shown["created_by"] = self.created_by
+        shown["created_at"] = show_time(self.created_at)
+        shown["updated_at"] = show_time(self.updated_at)
+        shown["claimed_at"] = None if self.claimed_at is None else show_time(self.claimed_at)
+        shown["completed_at"] = None if self.completed_at is None else show_time(self.completed_at)
+        shown["dismissed_at"] = None if self.dismissed_at is None else show_time(self.dismissed_at)
+        shown["subject"] = self.subject
+        shown["blocked"] = self.blocked
+        shown["trusted"] = self.trusted
+        shown["approved_by"] = self.approved_by
+        shown["approved_at"] = None if self.approved_at is None else show_time(self.approved_at)
+        shown["repository"] = self.repository
+        shown["work"] = render(self.work) if self.work else None
+        shown["requirements"] = render(list(self.requirements)) if self.requirements else []
+        shown["followed_by"] = self.followed_by
+        shown["attempts"] = render(list(self.attempts)) if self.attempts else []
+        shown["rejections"] = render(list(self.rejections)) if self.rejections else []
+        shown["next_retry_at"] = None if self.next_retry_at is None else show_time(self.next_retry_at)
+        shown["questions"] = render(list(self.questions)) if self.questions else []
+        shown["after"] = render(list(self.after)) if self.after else []
+        shown["merge_command"] = self.merge_command
+        shown["warnings"] = list(self.warnings)
+        shown["check"] = render(self.check) if self.check else None
+        shown["plan_title"] = self.plan_title
+        return shown
 
     def __post_init__(self) -> None:
         self.next_retry_at = self.available_at if self.state == "failed" else None
@@ -337,6 +337,10 @@ class Todo:
                 self.available_at = None
             elif self.blocked == "subject":  # still delayed, so its subject does not matter yet
                 self.blocked = None
+
+
+_HIDDEN_FIELDS = {"claim_confirmed", "linked", "merge_state"}
+_SHOWN_FIELDS: dict[str, Any] = {field.name: None for field in fields(Todo) if field.name not in _HIDDEN_FIELDS}
 
 
 def _read_work(work: Work | str | None) -> Work | None:
