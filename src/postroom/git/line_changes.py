@@ -3,6 +3,8 @@
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
 from typing import NamedTuple
 
 from postroom.git.diff_lines import Hunk, parse_hunk
@@ -22,7 +24,8 @@ class Edit(NamedTuple):
     added: Counter[str]
 
 
-class FileEdits(NamedTuple):
+@dataclass(frozen=True)
+class FileEdits:
     """How one file differs. On the side that lacks the file, its mode and id are all zeros."""
 
     old: TreeEntry
@@ -30,11 +33,11 @@ class FileEdits(NamedTuple):
     edits: list[Edit]
     """Empty for a binary file, and if only the mode, white space or punctuation differ."""
 
-    @property
+    @cached_property
     def removed(self) -> Counter[str]:
         return Counter(line for edit in self.edits for line in edit.removed.elements())
 
-    @property
+    @cached_property
     def added(self) -> Counter[str]:
         return Counter(line for edit in self.edits for line in edit.added.elements())
 

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from calls import record_calls
 from postroom.checking.local_copy import ports
 from postroom.checking.local_copy.folder import lock_local_folder
 from postroom.checking.local_copy.templates import Templates
@@ -18,7 +19,7 @@ from postroom.core.process import read_process
 from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
 from postroom.terminal.checker.claims import Claim, ClaimLog
-from postroom.terminal.team.cleaning import removal, usage
+from postroom.terminal.team.cleaning import removal, survey, usage
 from postroom.terminal.team.cleaning.removal import clean_clone, free_space
 from postroom.terminal.team.cleaning.survey import UNMERGED, survey_clone
 from postroom.terminal.worktrees import provenance
@@ -467,3 +468,17 @@ def test_a_team_is_cleaned_after_a_crash_and_starts_again(office):
     assert office.run("team", "clean") == "There is nothing to remove.\n"
     restarted = office.run("team", "start", "Add tax")
     assert "Started: lead, ann, bob.\nThe task is on its way to lead" in restarted
+
+
+def test_the_worktrees_and_their_commits_are_not_listed_again_for_each_one(clone, monkeypatch):
+    names = ["ann", "bob", "cy"]
+    for name in names:
+        clone.worktree(name, f"touch {name}; git add .; git commit -m {name}")
+        sh(clone.folder, f"git merge --no-edit agent/{name}")
+    listings = record_calls(monkeypatch, survey, "list_worktrees")
+    trees = record_calls(monkeypatch, Repository, "tree_of")
+    commands = record_calls(monkeypatch, Repository, "stream")
+    assert clone.kept() == {}
+    assert len(listings) == 1
+    assert len(trees) == len(names)
+    assert sum("%(worktreepath)" in str(command) for command in commands) == 1

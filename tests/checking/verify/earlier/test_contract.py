@@ -6,8 +6,10 @@ import sys
 
 import pytest
 
+from calls import record_calls
 from checking.verify.earlier.support import add_feature, add_function, add_test, merge
 from postroom.checking.verify.api import open_change
+from postroom.checking.verify.earlier import contents
 from postroom.checking.verify.recipes.project import Project
 from postroom.checking.verify.recipes.recipe import Recipe
 from postroom.sandbox.config import Environment, SandboxConfig
@@ -148,3 +150,14 @@ def test_without_a_watched_runner_the_exit_code_decides(history, examine, later,
     losses, _ = examine(f"git merge -q tax; {later}", f"{PYTHON} -B -S -E -m unittest 2>/dev/null")
     assert bool(losses) == bool(description)
     assert all(description in loss.describe() for loss in losses.values())
+
+
+def test_moved_and_edited_test_files_are_not_read_or_compared_one_by_one(history, examine, monkeypatch):
+    test = r"import unittest\nclass Test(unittest.TestCase):\n    def test_$i(self): assert $i\n"
+    history.add_step("many", f'for i in $(seq 30); do printf "{test}" > test_old$i.py; done')
+    reads = record_calls(monkeypatch, contents, "read_blobs")
+    comparisons = record_calls(monkeypatch, contents.Contents, "list_changed")
+    rename = "for i in $(seq 30); do (cat test_old$i.py; echo '# Moved') > test_new$i.py; done; rm test_old*"
+    assert examine(f"git merge -q many; {rename}") == ({}, 0)
+    assert len(reads) < 10
+    assert len(comparisons) < 10

@@ -1,7 +1,7 @@
 """Read the same few files in many commits."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from postroom.git.line_changes import count_lines, decode
 from postroom.git.listings import Listings, TreeEntry
@@ -31,6 +31,9 @@ class Contents:
         if ids:
             contents = read_blobs(self._git, ids, limit=MAX_TEXT_BYTES)
             self._texts.update(zip(ids, map(decode, contents), strict=True))
+
+    def load_files(self, commits: Iterable[str], paths: Collection[str]) -> None:
+        self.load(self.find(commit, path) for commit in commits for path in paths)
 
     def text_of(self, entry: TreeEntry | None) -> str:
         """Return "" for anything but a regular file."""

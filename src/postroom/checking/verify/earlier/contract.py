@@ -65,9 +65,11 @@ class Contracts:
         self._on_head = Results(self._verification)
         self._has_names = bool(self._on_head.files - {""})
         self._bodies: dict[tuple[str, str], dict[str, set[Body]]] = {}
+        self._copies: dict[str, dict[frozenset[Body], list[Declared]]] = {}
 
-        files = [file for step in steps.all for path, file in step.changes.items() if self._is_test_file(path)]
-        contents.load(entry for file in files for entry in (file.old, file.new))
+        files = [(path, file) for step in steps.all for path, file in step.changes.items() if self._is_test_file(path)]
+        contents.load(entry for _, file in files for entry in (file.old, file.new))
+        contents.load_files([self._head, *(step.commit for step in steps.carriers)], {path for path, _ in files})
         self.tests = {step: self._list_tests(step) for step in steps.all}
 
     def find_breaches(self, steps: Collection[Step]) -> Breaches:
@@ -121,7 +123,7 @@ class Contracts:
         doubtful &= before.passing.keys()
         now = self._on_head.passing
         broken = {test for test in doubtful if len(now.get(test, ())) < len(before.passing[test])}
-        broken -= {test for test in broken if self._has_moved(test, commit)}
+        broken -= self._list_moved(broken, commit)
         failing = broken & self._on_head.failing.keys()
         if to_run := (doubtful & edited) - broken:
             mixed = self.run(self._with_tests_of(commit, steps), to_run, name=Tree.EARLIER_TESTS)
@@ -151,18 +153,17 @@ class Contracts:
     def _list_edited(self, tests: set[Declared], commit: str, steps: list[Step]) -> set[Declared]:
         """Return the tests whose text differs from that in `commit`, or that of a fixture, a helper or their data."""
         edited = {test for test in tests if self._read(self._head, test) != self._read(commit, test)}
-        with_tests = {test.path for test in tests}
-        for path in self._list_test_paths(steps):
-            if self._has_lost_lines(path, commit):
-                edited |= {test for test in tests if test.path == path or path not in with_tests}
-        return edited
+        changed = self._list_test_paths(steps) & self._contents.list_changed(commit, self._head)
+        self._contents.load_files([commit, self._head], changed)
+        shortened = {path for path in changed if self._has_lost_lines(path, commit)}
+        if shortened - {test.path for test in tests}:
+            return tests
+        return edited | {test for test in tests if test.path in shortened}
 
     def _has_lost_lines(self, path: str, commit: str) -> bool:
         """Imports do not count, and neither do the lines that some step has removed, with the report that this gave."""
         before = self._contents.find(commit, path)
         now = self._contents.find(self._head, path)
-        if before == now:
-            return False
         lost = set(self._contents.lines_of(before) - self._contents.lines_of(now))
         for step in self._steps.all:
             if path in step.changes:
@@ -179,18 +180,24 @@ class Contracts:
 
     def _find_copies(self, test: Declared, commit: str) -> list[Declared]:
         """Return where the change has moved or renamed a test of `commit`, without editing it."""
-        bodies = self._read(commit, test)
-        copies = []
-        for path in filter(self._is_test_file, self._contents.list_changed(commit, self._head)):
-            for name, others in self._read_file(path, self._contents.find(self._head, path)).items():
-                if others == bodies and not self._read(commit, Declared(path, name)):
-                    copies.append(Declared(path, name))
-        return copies
+        if commit not in self._copies:
+            paths = list(filter(self._is_test_file, self._contents.list_changed(commit, self._head)))
+            self._contents.load_files([commit, self._head], paths)
+            self._copies[commit] = defaultdict(list)
+            for path in paths:
+                for name, bodies in self._read_file(path, self._contents.find(self._head, path)).items():
+                    if not self._read(commit, Declared(path, name)):
+                        self._copies[commit][frozenset(bodies)].append(Declared(path, name))
+        return self._copies[commit][frozenset(self._read(commit, test))]
 
-    def _has_moved(self, test: Declared, commit: str) -> bool:
-        """Return whether a test of this name passes in a file in which `commit` has none."""
-        others = [other for other in self._on_head.passing if other.name == test.name and other != test]
-        return not self._read(self._head, test) and any(not self._read(commit, other) for other in others)
+    def _list_moved(self, tests: set[Declared], commit: str) -> set[Declared]:
+        """Return the tests that are gone, but whose name passes in a file in which `commit` has no such test."""
+        gone = {test for test in tests if not self._read(self._head, test)}
+        names = {test.name for test in gone}
+        namesakes = [other for other in self._on_head.passing if other.name in names]
+        self._contents.load_files([commit], {other.path for other in namesakes})
+        moved = {other.name for other in namesakes if not self._read(commit, other)}
+        return {test for test in gone if test.name in moved}
 
     def _list_test_paths(self, steps: Iterable[Step]) -> set[str]:
         paths = {path for step in steps for path in step.changes}

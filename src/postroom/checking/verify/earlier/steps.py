@@ -8,7 +8,7 @@ from postroom.core.check_requests import Handover
 from postroom.core.graph import find_reachable
 from postroom.git.line_changes import LineChanges, read_line_changes
 from postroom.git.merging import join_commits
-from postroom.git.repository import Repository
+from postroom.git.repository import Git, Repository
 
 Graph = Mapping[str, Sequence[str]]
 """By the id of a step, the ids of those that it comes directly after. It may have steps without a commit."""
@@ -91,7 +91,7 @@ def find_present(git: Repository, commits: Collection[str]) -> set[str]:
     return {line.split()[0] for line in lines if line.endswith(" commit")}
 
 
-def find_contained(git: Repository, commit: str, others: Collection[str]) -> set[str]:
+def find_contained(git: Git, commit: str, others: Collection[str]) -> set[str]:
     """Return those of the `others` that are in the history of `commit`."""
     if not others:
         return set()

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from postroom.checking.verify.change_check import CheckedChange
 from postroom.checking.verify.earlier.contents import Contents
 from postroom.checking.verify.earlier.contract import Contracts, Declared
-from postroom.checking.verify.earlier.lines import LineSearch, Place, find_unexplained, list_places
+from postroom.checking.verify.earlier.lines import LineSearch, MissingPlaces, Place, find_unexplained, list_places
 from postroom.checking.verify.earlier.steps import Step, Steps, find_contained, find_present
 from postroom.checking.verify.recipes.recipe import Recipe, is_test
 from postroom.checking.verify.runs import Tree
@@ -175,7 +175,8 @@ class EarlierWork:
     def _judge_lines(self, search: LineSearch, step: Step, missing: list[Place]) -> None:
         is_contained = step.commit in self._contained
         was_taken = is_contained or has_changes_of(self._git, self._head, step.commit, self._drafts, since=step.base)
-        places = [place for place in missing if search.is_lost(step, place, may_be_rewritten=was_taken)]
+        judge = MissingPlaces(search, step, missing)
+        places = [place for place in missing if judge.is_lost(place, may_be_rewritten=was_taken)]
         if not places:
             return
         is_whole = _is_whole(places, list_places(step.changes))

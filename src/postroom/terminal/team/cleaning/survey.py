@@ -83,6 +83,8 @@ class _Judge:
         commits += [commit for ref, commit in refs.items() if ref.startswith(KEPT)]
         self._merged = MergedWork(clone, targets).select([*commits, *handovers, *read_removed_commits(clone)])
         self._merged |= _select_recommitted(clone, set(commits) - self._merged, handovers & self._merged)
+        self._merged_trees = {clone.tree_of(commit) for commit in self._merged}
+        self._worktrees = [str(folder) for folder in list_worktrees(clone).values()]
         self._usage = read_usage(find_team(clone.main_folder), set(map(_todo_of, refs)).union(*self._claimed.values()))
 
     def list_leftovers(self) -> list[Leftover]:
@@ -122,14 +124,13 @@ class _Judge:
             if (git_dir / "modules").exists() and not place.trash.exists():
                 reasons.append("its folder is gone, but git has its submodules, whose commits may not be pushed")
             return "; ".join(reasons)
-        inner = [str(other) for other in list_worktrees(self._clone).values() if folder in other.parents]
+        inner = [other for other in self._worktrees if other.startswith(f"{folder}/")]
         reasons += [f"the worktree {other} is inside it" for other in inner]
         try:
             worktree = Repository(folder)
             if worktree.own_git_dir != git_dir:
                 return "its folder no longer belongs to this clone"
-            trees = {self._clone.tree_of(commit) for commit in self._merged}
-            reasons += find_unsaved(worktree, self._clone.main_folder, trees)
+            reasons += find_unsaved(worktree, self._clone.main_folder, self._merged_trees)
         except OSError as error:
             reasons.append(f"it cannot be compared: {error}")
         return "; ".join(reasons)
@@ -137,12 +138,14 @@ class _Judge:
     def _list_branches(self, kept: set[str]) -> Iterator[Leftover]:
         removed = {str(place.folder) for place in self._places if place.git_dir and place.record.name not in kept}
         removed |= {str(place.folder) for place in self._places if place.is_abandoned}
+        fields = self._clone("for-each-ref", "--format=%00%(refname)%00%(worktreepath)%00", "refs/heads").split("\0")
+        folders = dict(zip(fields[1::3], fields[2::3], strict=True))
         for branch, commit in self._tips.items():
             place = self._owners.get(branch)
             if not (place or branch.startswith(BRANCH_PREFIX)):
                 continue
             agent = place.record.name if place else ""
-            folder = self._clone("for-each-ref", "--format=%(worktreepath)", f"refs/heads/{branch}")
+            folder = folders.get(f"refs/heads/{branch}")
             if commit not in self._merged:
                 reason = UNMERGED
             elif not place:
