@@ -2,7 +2,9 @@
 
 import pytest
 
+from calls import record_calls
 from postroom.core.auth.model import Caller
+from postroom.terminal.team import record
 from postroom.terminal.team.record import Member, Team, TeamOptions
 
 SHOP, BLOG = "a" * 16, "b" * 16
@@ -97,3 +99,11 @@ async def test_a_move_replaces_only_the_whole_paths_of_plans(call, post):
 
     plans = [await call("user", "GET", f"/v1/plans/{id}") for id in ids.values()]
     assert [plan["directory"] for plan in plans] == ['/w "ö"/shop', "/cöde/shop-2"]
+
+
+async def test_the_records_of_the_teams_are_not_read_for_each_step(call, monkeypatch):
+    reads = record_calls(monkeypatch, record, "_read_all")
+    steps = [{"title": f"Step {number}", "assignee": name} for number, name in enumerate(["ann", "cy"] * 20)]
+    plan = await call("lead-2", "POST", "/v1/plans", {"title": "Posts", "queue": "team-blog", "steps": steps})
+    assert [step["assignee"] for step in plan["steps"]] == ["ann-2", "cy-2"] * 20
+    assert len(reads) < 10

@@ -95,9 +95,11 @@ class Todos:
         return results
 
     def _resolve_assignees(self, new: Iterable[NewTodo]) -> None:
+        names: dict[tuple[str, str], str] = {}  # each look-up reads the records of all teams
         for todo in new:
             if todo.assignee:
-                todo.assignee = self.agents.teams.resolve_assignee(todo.queue, todo.assignee)
+                key = (todo.queue, todo.assignee)
+                todo.assignee = names[key] = names.get(key) or self.agents.teams.resolve_assignee(*key)
 
     async def _link(self, tx: TodoTransaction, new: Sequence[NewTodo], results: Sequence[Created]) -> None:
         """Store dependencies, and update the results whose predecessors have finished already."""
