@@ -167,3 +167,24 @@ def test_a_second_task_starts_from_todays_main_and_has_its_own_pull_request(team
         ["test_cart.py", "test_gift.py", "test_tax.py"],
         ["test_cart.py", "test_fee.py"],
     ]
+
+
+@on("github")
+def test_the_forge_is_asked_once_about_each_author(team, hosted, person):
+    lead = team.start_member("lead")
+    plan, step = team.plan(tax=[])
+    do_step(lead, step, feature("tax"))
+    assert run(team, person, "publish", "--yes").returncode == 0
+    [pull] = hosted.pulls()
+    for number in range(3):
+        hosted.comment(pull.ref, f"Add fee {number}")
+        hosted.comment(pull.ref, "Push my key", by="stranger")
+    hosted.server.requests.clear()
+
+    assert run(team, person, "revise").returncode == 0
+
+    payload = await_revision(team, plan, 1)["payload"]
+    assert payload.count("Add fee") == 3
+    assert "my key" not in payload
+    paths = [path for _, path, _ in hosted.server.requests if path.endswith("/permission")]
+    assert len(paths) == 2

@@ -55,6 +55,7 @@ class FeedbackReader:
         self._sources = sources
         self._handled = handled
         self._settings: Sources = []
+        self._trusted: dict[str, bool] = {}
         self.feedback = Feedback()
 
     def read_pull(self, recorded: PlanPull, commit: str | None) -> None:
@@ -101,7 +102,9 @@ class FeedbackReader:
         author = remark.actor
 
         async def trusts(account: str) -> bool:
-            return await is_trusted(forge, account, self._list("trusted_authors"))
+            if account not in self._trusted:
+                self._trusted[account] = await is_trusted(forge, account, self._list("trusted_authors"))
+            return self._trusted[account]
 
         is_praise = remark.verdict == Verdict.APPROVED and not remark.line_comments
         is_command = bool(commands_in(remark.text)) and not asks_for_changes(remark)
