@@ -46,7 +46,8 @@ def _read_records(file: Path, parser: Parser, spans: Sequence[tuple[float, float
     with file.open(errors="replace") as lines:
         for line in lines:
             record = Event.parse(line)
-            if record and any(start <= written_at(record) <= end for start, end in spans):
+            at = written_at(record) if record else 0
+            if record and any(start <= at <= end for start, end in spans):
                 parser.read_record(record, "")
 
 

@@ -176,10 +176,11 @@ class TeamStart:
 
     def _brief_members(self) -> None:
         team = self._team
+        plans = list_open_plans(team) if any(member.unbriefed for member in team.members) else []
         for member in self._members.values():
             if member.unbriefed is None or member.name in self._report.failed:
                 continue
-            if text := briefing.brief(team, member, member.unbriefed, list_open_plans(team)):
+            if text := briefing.brief(team, member, member.unbriefed, plans):
                 ask_daemon("POST", "/v1/messages", {"recipient": member.name, "body": text})
             member.unbriefed = None
             team.save()
