@@ -80,6 +80,9 @@ bench-confinement: .venv/ready postgresql ## Measure what the sandbox and a data
 bench-panes: .venv/ready tmux ## Measure `postroom team start`, and what a further task costs (3 minutes)
 	@$(MEASURE) bench/team_start.py $(ARGS)
 
+bench-growth: .venv/ready tests/payloads/node_modules ## Measure a team's commands at their usual size, and at ten times that (2 minutes)
+	@$(MEASURE) bench/growth.py $(ARGS)
+
 bench-findings: .venv/ready ## Count and time the runs that confirm five findings of a review (1 minute)
 	@$(MEASURE) bench/finding_speed.py $(ARGS)
 
