@@ -99,7 +99,9 @@ class Todos:
         for todo in new:
             if todo.assignee:
                 key = (todo.queue, todo.assignee)
-                todo.assignee = names[key] = names.get(key) or self.agents.teams.resolve_assignee(*key)
+                if key not in names:
+                    names[key] = self.agents.teams.resolve_assignee(todo.queue, todo.assignee)
+                todo.assignee = names[key]
 
     async def _link(self, tx: TodoTransaction, new: Sequence[NewTodo], results: Sequence[Created]) -> None:
         """Store dependencies, and update the results whose predecessors have finished already."""
