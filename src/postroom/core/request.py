@@ -4,7 +4,7 @@ import json
 import os
 import socket
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote, urlencode
 
@@ -111,6 +111,17 @@ def explain_failure(daemon: Daemon, error: Exception) -> Unavailable:
         return Unavailable(f"the daemon does not answer at {daemon.url}", hint="postroom serve")
     cause = error if isinstance(error, OSError) else "the response is missing or unreadable"
     return Unavailable(f"the daemon does not answer at {daemon.url}: {cause}", hint="postroom doctor")
+
+
+def read_pages(get_page: Callable[..., Any], key: str) -> Iterator[Any]:
+    """Yield the items under `key` of each page of a list. `get_page` takes the parameters of the query."""
+    cursor = None
+    while True:
+        page = get_page(limit=100, cursor=cursor)
+        yield from page[key]
+        cursor = page["next_cursor"]
+        if not cursor:
+            return
 
 
 def list_names(path: str) -> list[str]:

@@ -7,6 +7,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from patience import PATIENCE_S
+from postroom import Client, SyncClient
 from postroom.forges.credentials import variables
 from postroom.forges.git import environment
 from standins.forges.driver import git
@@ -77,6 +78,12 @@ def test_the_newest_plan_is_that_of_this_clone(team, github, tmp_path):
     assert f"cd '{team.clone}" in run(team, person, "publish", plan, folder=other).stderr
     (other / "later.json").write_text('[{"title": "Something else"}]')
     assert run(team, person, "import", "later.json", "--queue", "inbox", folder=other).returncode == 0
+
+    with SyncClient(
+        Client(socket=team.data / "postroom.sock", token=(team.data / "admin-token").read_text())
+    ) as client:
+        for number in range(100):  # a whole page
+            client.create_plan(f"Later {number}", {"step": {"queue": "inbox", "title": "Later"}})
 
     assert run(team, person, "show", plan).stderr.endswith("--draft\n")
     assert "--draft" in run(team, person, "publish").stderr

@@ -5,18 +5,17 @@ import shlex
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import partial
 from graphlib import TopologicalSorter
 from typing import Any, NamedTuple
 
 from postroom.core.markdown import describe_result
 from postroom.core.plans import PlanPull, PlanStart
-from postroom.core.request import call
+from postroom.core.request import call, read_pages
 from postroom.core.version import require_same_daemon
 from postroom.core.work import Work, command_to_approve
 from postroom.errors import Conflict, NotFound
 from postroom.git.repository import GitError, Repository
-
-MAX_SEARCHED_PLANS = 100
 
 
 class Step(NamedTuple):
@@ -108,7 +107,7 @@ def _get_plan(id: str) -> Any:
 
 
 def _find_newest(git: Repository) -> Any:
-    for listed in call("GET", "/v1/plans", limit=MAX_SEARCHED_PLANS)["plans"]:
+    for listed in read_pages(partial(call, "GET", "/v1/plans"), "plans"):
         plan = _get_plan(listed["id"])
         works = [step["work"] for step in plan["steps"] if step["work"] and step["work"]["commit"]]
         folders = {plan["directory"], *(work["clone"] or work["directory"] for work in works)}

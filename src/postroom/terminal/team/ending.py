@@ -3,9 +3,11 @@
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any, Literal
 
+from postroom.core.request import read_pages
 from postroom.errors import Conflict
 from postroom.terminal.team.record import Team, lock_team
 from postroom.terminal.team.registration import ask_daemon, has_valid_token
@@ -78,9 +80,4 @@ def _list_unread(team: Team, *, notices: bool) -> Iterator[Waiting]:
 
 
 def _list_all(noun: str, **query: Any) -> Iterator[dict[str, Any]]:
-    cursor = None
-    while True:
-        page = ask_daemon("GET", f"/v1/{noun}", limit=200, cursor=cursor, **query)
-        yield from page[noun]
-        if not (cursor := page["next_cursor"]):
-            return
+    return read_pages(partial(ask_daemon, "GET", f"/v1/{noun}", **query), noun)

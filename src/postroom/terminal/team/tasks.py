@@ -2,10 +2,12 @@
 
 import textwrap
 from dataclasses import asdict, replace
+from functools import partial
 from typing import Any, NamedTuple
 
 from postroom.core.checklist import read_requirements
 from postroom.core.plans import TASK, PlanStart
+from postroom.core.request import read_pages
 from postroom.errors import Conflict
 from postroom.git.repository import Repository
 from postroom.terminal.team import briefing
@@ -37,13 +39,9 @@ def give_task(team: Team, text: str, start: PlanStart) -> GivenTask:
 
 def list_open_plans(team: Team) -> list[dict[str, Any]]:
     """Return the team's plans that are running or stuck, oldest first."""
-    ids = []
-    cursor = None
-    while True:
-        page = ask_as_team(team, "/v1/plans", limit=100, cursor=cursor)
-        ids += [plan["id"] for plan in page["plans"] if plan["state"] in ("running", "stuck")]
-        if not (cursor := page["next_cursor"]):
-            return [ask_as_team(team, f"/v1/plans/{id}") for id in reversed(ids)]
+    plans = read_pages(partial(ask_as_team, team, "/v1/plans"), "plans")
+    ids = [plan["id"] for plan in plans if plan["state"] in ("running", "stuck")]
+    return [ask_as_team(team, f"/v1/plans/{id}") for id in reversed(ids)]
 
 
 def choose_start_on(clone: Repository, plan_id: str) -> ChosenStart:

@@ -3,12 +3,14 @@
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import psutil
 
 from postroom.core.process import read_directory
+from postroom.core.request import read_pages
 from postroom.core.version import require_same_daemon
 from postroom.errors import NotFound, PostroomError
 from postroom.terminal.team.ending import list_ending
@@ -64,13 +66,8 @@ def read_usage(team: Team | None, todo_ids: Collection[str]) -> Usage:
 
 
 def _list_open_plans(todo_ids: Collection[str]) -> Iterator[dict[str, Any]]:
-    ids = []
-    cursor = None
-    while True:
-        page = ask_daemon("GET", "/v1/plans", limit=100, cursor=cursor)
-        ids += [plan["id"] for plan in page["plans"] if plan["state"] in _OPEN]
-        if not (cursor := page["next_cursor"]):
-            break
+    plans = read_pages(partial(ask_daemon, "GET", "/v1/plans"), "plans")
+    ids = [plan["id"] for plan in plans if plan["state"] in _OPEN]
     seen: set[str] = set()
     for id in [*ids, *todo_ids]:
         if id not in seen:
