@@ -2,7 +2,7 @@
 
 import pytest
 
-from terminal.checker.support import CHECK, do_step, feature, result_of
+from terminal.checker.support import CHECK, COMMIT, do_step, feature, result_of
 from unattended.runners.repositories import sh
 
 OLD_TESTS = """\
@@ -10,6 +10,14 @@ import unittest
 class Old(unittest.TestCase):
     def test_mail(self): self.assertEqual({status}, 200)
     def test_suite(self): print("whole", file=open({runs!r}, "a"))
+"""
+REPAIRED_TEST = """\
+import unittest
+from os.path import exists
+def works(name): return exists("one") and exists("two") and name == ("b" if exists("off") else "a")
+class Old(unittest.TestCase):
+    def test_login(self): Old.has_user = True
+    def test_mail(self): {test}
 """
 
 
@@ -42,6 +50,44 @@ def test_a_plan_of_four_steps_costs_five_whole_suites(team, runs):
     do_step(lead, merge, ":")
     assert len(runs.read_text().split()) == 5 + starts_from_merge
     assert result_of(team, plan)["status"] == "tested"
+
+
+def begin_last_step(team, first, second):
+    """Return an agent that has merged two parallel steps with these scripts, and the id of its step."""
+    ann = team.await_start(team.start("ann", "--worktree"))
+    bob = team.start("bob", "--worktree")
+    _, one, other, last = team.plan(one=[], other=[], last=["one", "other"])
+    do_step(ann, one, f"{first}; {COMMIT}")
+    do_step(bob, other, f"{second}; {COMMIT}")
+    bob.do(bob.claim(last)["merge_command"])
+    return bob, last
+
+
+def test_a_last_step_with_work_of_its_own_runs_the_whole_suite_once(team, runs):
+    commit_old_tests(team, runs, status=500)
+    bob, last = begin_last_step(team, feature("tax", commits=False), feature("fee", commits=False))
+    bob.do(feature("vat"))
+    runs.write_text("")
+    assert bob.complete(last)["verdict"] == "old_failures"
+    assert runs.read_text().split() == ["whole"]
+
+
+@pytest.mark.parametrize(
+    "test",
+    [
+        "self.assertTrue(exists('one') and exists('two') and not exists('off'))",
+        "self.assertTrue(exists('one') and not exists('off') and hasattr(Old, 'has_user'))",
+        "\n        for name in 'ab':\n            with self.subTest(name): self.assertTrue(works(name))",
+    ],
+    ids=["by two steps together", "but it fails alone", "in one of its cases"],
+)
+def test_the_last_step_is_blamed_for_breaking_a_test_that_was_repaired(team, test):
+    (team.clone / "test_old.py").write_text(REPAIRED_TEST.format(test=test))
+    sh(team.clone, COMMIT)
+    bob, last = begin_last_step(team, "touch one", "touch two")
+    bob.do(f"touch off; {COMMIT}")
+    assert "test_mail" in bob.is_sent_back(last)
+    assert team.show(last)["work"]["verdict"] == "failed"
 
 
 def test_a_claim_knows_the_duration_from_the_run_on_the_starting_commit(team, runs):

@@ -64,13 +64,18 @@ def find_failure(step: Step, checked: CheckedChange) -> StepResult | None:
     """Return the result if a failure is not old on both of the step's bases, or the machine has changed."""
     if checked.judge().outcome is Outcome.PASSED:
         return None
-    assessments = []
+    assessments: list[Assessment] = []
+    compared = checked
     for base in dict.fromkeys([step.reference, step.base]):
         if checked.change.merge_of:  # the results are those of a merge into the target's tip
             git = Repository(checked.verifier.git.folder)
             base = base._replace(commit=join_commits(git, [checked.change.base.commit, base.commit]))
+        is_old_on_reference = assessments and assessments[0].outcome is Outcome.OLD_FAILURES
+        if is_old_on_reference and not step.unplanned and compared.shares_failures_with(base.commit, step.merged):
+            break
         change = replace(checked.change, base=base)
-        assessments.append((checked if change == checked.change else replace(checked, change=change)).judge())
+        compared = checked if change == checked.change else replace(checked, change=change)
+        assessments.append(compared.judge())
         if assessments[-1].outcome is Outcome.FAILED:
             return _describe(assessments[-1])
     # Only the reference can show this, since a base that is made by merging has no history.

@@ -1,5 +1,6 @@
 """The one way to check a change: merge it, run its checks, follow the plan, and assess the results."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from postroom.checking.verify.coverage.lines import list_instruments
@@ -9,11 +10,13 @@ from postroom.checking.verify.evidence.facts import Doubt
 from postroom.checking.verify.evidence.model import Base, Finding
 from postroom.checking.verify.evidence.observations import Observations
 from postroom.checking.verify.execution.executor import Instruments
+from postroom.checking.verify.execution.renewal import choose_tests
 from postroom.checking.verify.execution.verifier import Verifier
 from postroom.checking.verify.model import Verification
 from postroom.checking.verify.plan.decide import next_run
 from postroom.checking.verify.plan.perform import perform, read_changed_sources, read_facts, remember
 from postroom.checking.verify.reporting.assessment import Assessment
+from postroom.checking.verify.runs import Tree
 from postroom.git import lfs
 from postroom.git.merging import MergeConflict, merge_commit
 from postroom.git.repository import GitError, Repository
@@ -39,6 +42,25 @@ class CheckedChange:
     def examine(self) -> Assessment:
         """Return one that has the evidence too."""
         return self._follow_plan(wants_evidence=True)
+
+    def shares_failures_with(self, merge: str, parts: Sequence[str]) -> bool:
+        """Return whether the failing tests alone show that a merge without a result has the change's failures.
+
+        A test may fail only for lack of the others, so it must also have failed in the whole run on each part.
+        """
+        assert self._seen, "the change has to be judged first"
+        if self.verifier.find_earlier(merge):
+            return False
+        on_parts = [self.verifier.find_earlier(part) for part in parts]
+        samples = {}
+        for name, result in self._seen.head.failures.items():
+            sample = choose_tests(result, None)
+            if not (sample and all(self._seen.has_same_failures(name, part.get(name)) for part in on_parts)):
+                return False
+            samples[name] = sample
+        only = {name: list(sample) for name, sample in samples.items()}
+        on_merge = replace(self.verifier, samples=samples).verify(merge, name=Tree.MERGED_STEPS, only=only)
+        return all(self._seen.has_same_failures(name, on_merge.results.get(name)) for name in samples)
 
     def _follow_plan(self, *, wants_evidence: bool) -> Assessment:
         if not self._seen:

@@ -19,6 +19,7 @@ class Tree(StrEnum):
     FAILING_FILES = "the failing test files"
     BASE = "the base"
     RENEWAL = "the tests of the base that fail on either side"
+    MERGED_STEPS = "the failing tests on the merged steps"
     PAST_OLD_FAILURES = "the change, going on after the old failures"
     AGAIN = "the change, again after the base"
     COVERAGE_OF_FILES = "some test files, with coverage"
@@ -41,6 +42,7 @@ REASONS = {
     Tree.FAILING_FILES: "to rule out that they are flaky",
     Tree.BASE: "to tell old failures from new ones, and to find lost tests",
     Tree.RENEWAL: "to see whether its stored result still holds",
+    Tree.MERGED_STEPS: "to see whether those steps had repaired them together",
     Tree.PAST_OLD_FAILURES: "to see whether an old failure hides a new one",
     Tree.AGAIN: "to rule out that another process has caused the failure",
     Tree.COVERAGE_OF_FILES: "to measure the lines, which the first run could not",

@@ -105,6 +105,10 @@ class Observations:
             paths.update(path for path in self.facts.changes.code if measurement.run.get(path))
         return paths
 
+    def has_same_failures(self, name: str, earlier: CheckResult | None) -> bool:
+        """Return whether all that fails in a check would be old, if `earlier` were its result on the base."""
+        return replace(self.comparisons[name], base=self._count(earlier, has_old_tests=True)).has_only_old_failures
+
     def survey_lines(self) -> LineSurvey:
         changes = self.facts.changes
         return LineSurvey(
