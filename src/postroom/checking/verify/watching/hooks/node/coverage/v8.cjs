@@ -12,6 +12,8 @@ const copies = require("./copies.cjs");
 const SHARED_FOLDER = process.env.NODE_V8_COVERAGE && path.resolve(process.env.NODE_V8_COVERAGE);
 
 let session = null;
+/** The code that Vitest has compiled for the measured files, by file and length. */
+const compiled = new Map();
 
 function connect() {
   session = new (require("inspector").Session)();
@@ -25,6 +27,16 @@ function start() {
   if (SHARED_FOLDER) return;
   post("Profiler.enable");
   post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
+}
+
+/** Like `start`, for a worker of Vitest. Keeping its code spares the debugger, which would hash every loaded script. */
+function startInVitest() {
+  if (session) return;
+  start();
+  watch.observe(require("vm"), "runInThisContext", ([source, { filename }]) => {
+    const file = fileOf(filename);
+    if (watch.request().measure.includes(file)) compiled.set(`${file}:${source.length}`, source);
+  });
 }
 
 function isStarted() {
@@ -46,7 +58,7 @@ function save(findSourceMapURL = () => "") {
     copies.noteBuilds(loaded.filter((script) => !scripts.includes(script)).map((script) => script.file));
     copies.noteInstalled((folder) => loaded.some((script) => script.url.includes(folder)));
     if (!scripts.length) return false;
-    addSources(scripts);
+    if (!scripts.every(addCompiledSource)) addSources(scripts);
     for (const script of scripts) script.sourceMapURL = script.sourceMapURL || findSourceMapURL(script);
     parts.save(scripts.flatMap(require("./points.cjs").pointsOf));
     return true;
@@ -79,7 +91,14 @@ function mayHoldMeasuredCode(file) {
   return file.startsWith(`${root}/`) && watch.attempt(() => readFileSync(file).includes("# sourceMappingURL="));
 }
 
-/** Only the debugger knows the code that a compiler has handed to V8. */
+/** Returns false unless code and source map are known. The first range is the whole script, if that has just run. */
+function addCompiledSource(script) {
+  script.source = compiled.get(`${script.file}:${script.functions[0].ranges[0].endOffset}`);
+  script.sourceMapURL = /\n\/\/# sourceMappingURL=(\S+)[\s}]*$/.exec(script.source)?.[1];
+  return Boolean(script.sourceMapURL);
+}
+
+/** Only the debugger knows the code that any other compiler has handed to V8. */
 function addSources(scripts) {
   const sourceMapURLs = new Map();
   const onScript = ({ params }) => sourceMapURLs.set(params.scriptId, params.sourceMapURL);
@@ -104,6 +123,6 @@ function post(method, parameters) {
   return answer.result;
 }
 
-module.exports = { isStarted, listLoaded, save, start };
+module.exports = { isStarted, listLoaded, save, start, startInVitest };
 
 //# sourceURL=postroom:coverage/v8.cjs

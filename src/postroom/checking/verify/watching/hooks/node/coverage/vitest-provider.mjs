@@ -16,7 +16,7 @@ function findSourceMapURL({ file, source }) {
 }
 
 export default {
-  startCoverage: () => attempt(v8.start),
+  startCoverage: () => attempt(v8.startInVitest),
   takeCoverage: () => void v8.save(findSourceMapURL),
   stopCoverage() {},
 };
