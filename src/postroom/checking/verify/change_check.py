@@ -49,7 +49,7 @@ class CheckedChange:
         A test may fail only for lack of the others, so it must also have failed in the whole run on each part.
         """
         assert self._seen, "the change has to be judged first"
-        if self.verifier.find_earlier(merge):
+        if not parts or self.verifier.find_earlier(merge):
             return False
         on_parts = [self.verifier.find_earlier(part) for part in parts]
         samples = {}
