@@ -71,7 +71,7 @@ bench-verify: .venv/ready ## Measure `postroom verify` on large diffs, and on an
 bench-local: .venv/ready ## Measure `postroom verify --local` against typing the tests (4 minutes)
 	@$(MEASURE) bench/local_speed.py $(ARGS)
 
-bench-done: .venv/ready ## Measure what `postroom run --check` and `--worktree` cost an agent in a terminal (10 minutes)
+bench-done: .venv/ready ## Measure what `postroom run --check` and `--worktree` cost an agent in a terminal (15 minutes)
 	@$(MEASURE) bench/done_speed.py $(ARGS)
 
 bench-confinement: .venv/ready postgresql ## Measure what the sandbox and a database's copy add to an agent's check (3 minutes)

@@ -5,21 +5,20 @@ import os
 import random
 import shlex
 import statistics
-import sys
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import NamedTuple
 from unittest.mock import patch
 
 import psutil
 
 import benchmark
-import report
+from done_scale import measure_files, measure_parallel
+from done_team import CHECK, commit_base, publish, serve_team, time_script
 from postroom.terminal.setup import plugin
-from processes import serve, wait_until
+from processes import wait_until
 from terminal.checker.support import Agent, Team, result_of
 from unattended.runners.repositories import sh
 
@@ -35,7 +34,6 @@ SHORT_CALLS = benchmark.size(20, smoke=1)
 PAUSE_S = benchmark.size(0.5, smoke=0)
 """Between two hooks, so that the checker sees both the beginning and the end of a turn."""
 CHAIN_STEPS = benchmark.size(100, smoke=3)
-CHECK = "python -m pytest --disable-plugin-autoload -q"
 COUNT_RUNS = f"""import os
 
 old_tests = set()
@@ -116,8 +114,7 @@ def make_clone(clone: Path, packages: int, tests_s: float, old_failures: int) ->
         if number >= TEST_FILES - old_failures:
             test += FAILING_TEST
         (clone / f"test_{number}.py").write_text(test)
-    sh(clone, "git init -qb main; git config user.name tester; git config user.email tester@example.com")
-    sh(clone, "git add .; git commit -m base")
+    commit_base(clone)
     text = random.Random(0).randbytes(max(PACKAGE)).hex()
     for package in range(packages):
         for number, size in enumerate(PACKAGE):
@@ -128,26 +125,12 @@ def make_clone(clone: Path, packages: int, tests_s: float, old_failures: int) ->
 
 @contextmanager
 def open_team(packages: int = PACKAGES, tests_s: float = TESTS_S, old_failures: int = 0) -> Iterator[Team]:
-    with TemporaryDirectory(prefix="postroom-") as folder:
-        root = Path(folder).resolve()
-        make_clone(root / "shop", packages, tests_s, old_failures)
-        team = Team(root / "shop", root / "data")
-        del team.variables["VIRTUAL_ENV"]
-        team.variables["PATH"] = f"{os.path.dirname(sys.executable)}:{team.variables['PATH']}"
-        team.variables["RUNS_FILE"] = str(root / "runs")
-        (root / "runs").touch()
-        team.share(root / "runs")
-        with serve(team.data):
-            try:
-                yield team
-            finally:
-                team.close()
-
-
-def time_script(agent: Agent, script: str) -> float:
-    started = time.monotonic()
-    agent.do(script)
-    return time.monotonic() - started
+    with serve_team(lambda clone: make_clone(clone, packages, tests_s, old_failures)) as team:
+        runs = team.clone.with_name("runs")
+        runs.touch()
+        team.variables["RUNS_FILE"] = str(runs)
+        team.share(runs)
+        yield team
 
 
 def count_runs(team: Team, event: str = "run") -> int:
@@ -462,13 +445,10 @@ def measure_requirements() -> None:
     publish("Requirements", ABOUT_REQUIREMENTS, rows)
 
 
-def publish(heading: str, about: str, rows: list[list[str]]) -> None:
-    report.publish("done", heading, f"{about}\n{report.to_markdown(rows)}")
-
-
 def main() -> None:
     parser = benchmark.create_parser(__doc__, rounds=3)
-    benchmark.add_parts(parser, ["complete", "turns", "worktree", "claims", "merge", "plan", "chain", "requirements"])
+    parts = ["complete", "turns", "worktree", "claims", "merge", "plan", "chain", "requirements", "parallel", "files"]
+    benchmark.add_parts(parser, parts)
     options = parser.parse_args()
     if "complete" in options.parts:
         measure_complete(options.rounds)
@@ -486,6 +466,10 @@ def main() -> None:
         measure_chain()
     if "requirements" in options.parts:
         measure_requirements()
+    if "parallel" in options.parts:
+        measure_parallel(options.rounds)
+    if "files" in options.parts:
+        measure_files(options.rounds)
 
 
 if __name__ == "__main__":
