@@ -6,6 +6,7 @@ from postroom.checking.verify.evidence.changes import Changes
 from postroom.checking.verify.evidence.diff_findings import DiffReading, about_diff
 from postroom.checking.verify.recipes.project import Project
 from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.git import objects
 from postroom.git.repository import Git
 from unattended.runners.repositories import make_repository, sh
 
@@ -24,6 +25,18 @@ def test_files_are_sorted_by_their_paths(tmp_path):
     assert list(
         Changes.read(Git(shop), "release~", "main", Recipe.of(Project(tests=["*.java"], directory="b"))).tests
     ) == ["b/CartTest.java"]
+
+
+def test_unchanged_tests_are_read_only_on_demand(tmp_path, monkeypatch):
+    shop = make_repository(tmp_path)
+    sh(shop, "echo 'def test_old(): pass' > test_old.py; git add .; git commit -m Old")
+    sh(shop, "echo 'def test_new(): pass' > test_new.py; git add .; git commit -m New")
+    texts = []
+    monkeypatch.setattr(objects, "as_text", lambda content: texts.append(content) or content.decode())
+    changes = Changes.read(Git(shop), "main~", "main", Recipe.of(Project(check="pytest")))
+    assert changes.new_texts == {"test_new.py": "def test_new(): pass\n"}
+    assert b"def test_old(): pass\n" not in texts
+    assert changes.texts["test_old.py"] == "def test_old(): pass\n"
 
 
 DOCTEST = 'def fee():\n    """\n    >>> fee()\n    {0}\n    """\n    return {0}\n'

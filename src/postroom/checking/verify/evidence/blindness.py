@@ -21,8 +21,10 @@ def list_runs(seen: Observations) -> Iterator[Run]:
     """Break the sources at once, until one check notices."""
     old_copies = suspect_old_copies(seen)
     yield from old_copies.list_runs()
+    if old_copies.list_unchecked() or not find(seen):
+        return
     sources = _only_sources(seen.facts.changes.files, seen.facts)  # all, since no test need import the changed ones
-    if old_copies.list_unchecked() or not (find(seen) and sources):
+    if not sources:
         return
     for name in seen.suites:
         only = seen.head.with_prerequisites([name], list(seen.head.results))
@@ -33,7 +35,7 @@ def find(seen: Observations) -> str:
     """Return why nothing so far shows that the checks can fail, or else ""."""
     facts = seen.facts
     is_doubted = facts.doubt == "guessed" or (facts.doubt and list_changed_sources(facts))
-    if not (is_doubted and _only_sources([*facts.changes.files, *facts.changes.code], facts)):
+    if not (is_doubted and (_only_sources(facts.changes.code, facts) or _only_sources(facts.changes.files, facts))):
         return ""
     if not judge(list(seen.comparisons.values())).outcome.is_accepted:
         return ""

@@ -32,8 +32,10 @@ class Changes:
     files: Collection[str]
     old_files: Mapping[str, str]
     """All files of the two commits. Those of the base come with their blobs."""
-    texts: Mapping[str, str]
+    test_blobs: Mapping[str, str]
     """The source files among all tests of `head`, whether they have changed or not."""
+    new_texts: Mapping[str, str]
+    """The changed files that declare tests now."""
     old_texts: Mapping[str, str]
     """The changed files that declare tests on the base, with their text. The others only support tests."""
 
@@ -46,6 +48,7 @@ class Changes:
         old = CommitFiles(git, base, recipe, reported)
         new = CommitFiles(git, head, recipe, reported)
         tests = select_tests(changed, old, new, snapshots)
+        present = [path for path in tests if path in new.blobs]
         unchanged = [path for path in new.blobs.keys() - changed.keys() if path in reported or is_test(path, recipe)]
         return cls(
             git,
@@ -55,7 +58,8 @@ class Changes:
             code={path: change for path, change in changed.items() if path not in tests},
             files=new.blobs.keys(),
             old_files=old.blobs,
-            texts=dict(new.read(filter(language_of, [*tests, *unchanged]))),
+            test_blobs={path: new.blobs[path] for path in filter(language_of, [*present, *unchanged])},
+            new_texts={path: text for path, text in new.read(filter(language_of, tests)) if declares_tests(path, text)},
             old_texts={path: text for path, text in old.read(filter(is_source, tests)) if declares_tests(path, text)},
         )
 
@@ -77,9 +81,9 @@ class Changes:
         return zip(paths, texts, texts, strict=True)
 
     @cached_property
-    def new_texts(self) -> dict[str, str]:
-        """The changed files that declare tests now."""
-        return {path: text for path, text in self.texts.items() if path in self.tests and declares_tests(path, text)}
+    def texts(self) -> dict[str, str]:
+        """The texts of the `test_blobs`. A large repository has thousands."""
+        return dict(zip(self.test_blobs, objects.read_texts(self.git, list(self.test_blobs.values())), strict=True))
 
     @cached_property
     def reformatted(self) -> set[str]:

@@ -38,13 +38,10 @@ def account_test_files(changes: Changes, recipe: Recipe, tallies: Mapping[str, T
 
 def is_mixin(path: str, text: str, recipe: Recipe, tallies: Mapping[str, Tally]) -> bool:
     """Return whether a file's tests are reported under the classes of other files, which inherit them."""
-    names = find_tests(text).keys()
-    if not names or is_test_module(path, recipe):
+    if is_test_module(path, recipe):
         return False
-    methods = {
-        test.function.rpartition("::")[2] for tally in tallies.values() for test in tally.tests if "::" in test.function
-    }
-    return names <= methods
+    names = find_tests(text)
+    return bool(names) and all(any(name in tally.methods for tally in tallies.values()) for name in names)
 
 
 def _unreported(path: str, recipe: Recipe, tallies: Mapping[str, Tally], *, is_changed: bool) -> FileEntry:

@@ -92,6 +92,7 @@ class Tally:
                 counts.is_flaky = True
                 counts.message = counts.message or case.message
         self.files = {test.file for test in self.tests}
+        self.methods = {test.function.rpartition("::")[2] for test in self.tests if "::" in test.function}
         outcomes = Counter(case.outcome for case in report.cases if not case.is_subtest)
         self.passed = outcomes["passed"]
         self.skipped = outcomes["skipped"]

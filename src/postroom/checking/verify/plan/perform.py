@@ -52,7 +52,7 @@ def read_facts(verifier: Verifier, change: ChangeToCheck, head: Verification) ->
 
 def read_changed_sources(verifier: Verifier, change: ChangeToCheck, changes: Changes) -> list[Source]:
     """Return the changed files, except for those that plainly belong to the tests."""
-    tests = [path for path in changes.tests if is_plainly_test(path, changes.texts.get(path, ""), verifier.recipe)]
+    tests = [path for path in changes.tests if is_plainly_test(path, changes.new_texts.get(path, ""), verifier.recipe)]
     return read_sources(
         verifier.git, base=change.base.commit, commit=change.commit, numbered_as=change.merge_of, tests=tests
     )
