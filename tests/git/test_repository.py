@@ -4,8 +4,9 @@ import pytest
 
 from hanging import HANG_S, wait_until_nothing_runs_in, within
 from postroom.forges.git import classify
+from postroom.git.listings import Listings
 from postroom.git.remotes import list_remotes
-from postroom.git.repository import Git, GitError
+from postroom.git.repository import Git, GitError, Repository
 from unattended.runners.repositories import make_repository, sh
 
 
@@ -42,3 +43,19 @@ def test_a_long_refusal_keeps_its_reason_and_gits_verdict(shop):
     with pytest.raises(GitError, match="remote rejected") as refusal:
         Git(shop)("push", "../forge", "main")
     assert "Remove the secret" in classify(str(refusal.value), "token").hint
+
+
+def test_a_worktree_finds_its_clone_without_a_process(shop, tmp_path, monkeypatch):
+    sh(shop, f"git worktree add --detach {tmp_path}/other")
+    monkeypatch.delattr(Git, "stream")
+    assert Repository(tmp_path / "other").git_dir == shop.resolve() / ".git"
+
+
+def test_the_files_of_a_commit_are_listed_once_and_those_of_a_branch_each_time(shop, monkeypatch):
+    commit = Git(shop).resolve("HEAD")
+    files = Listings(Git(shop)).files(commit)
+    assert Listings(Git(shop)).files("HEAD") == files
+    sh(shop, "commit tax.py")
+    assert Listings(Git(shop)).files("HEAD") == files | {"tax.py"}
+    monkeypatch.delattr(Git, "stream")
+    assert Listings(Git(shop)).files(commit) == files

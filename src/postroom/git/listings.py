@@ -1,10 +1,14 @@
 """List the files of commits, and compare two such lists."""
 
+import re
+from pathlib import Path
 from typing import NamedTuple
 
 from postroom.git.repository import Git
 
 GITLINK = "160000"
+MAX_RECENT = 8
+_ID = re.compile(r"[0-9a-f]{40,}")
 _EMPTY_BLOBS = (
     "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391",
     "473a0f4c3be8a93681a267e3b1e9a7dcda1185436fe141f7749120a303721813",
@@ -35,6 +39,10 @@ class TreeEntry(NamedTuple):
         return self.id in _EMPTY_BLOBS
 
 
+_recent: dict[tuple[Path, str], dict[str, TreeEntry]] = {}
+"""By repository and commit. The many parts of a check all ask for the same few listings."""
+
+
 class Listings:
     """The files of a repository's commits. Each commit, which must be given by its id, is read once."""
 
@@ -45,12 +53,7 @@ class Listings:
     def entries(self, commit: str) -> dict[str, TreeEntry]:
         """Return all entries by their paths."""
         if commit not in self._entries:
-            entries = {}
-            for record in self.git.records("ls-tree", "-r", "--full-tree", commit):
-                description, _, path = record.partition("\t")
-                mode, _, id = description.split()
-                entries[path] = TreeEntry(mode, id)
-            self._entries[commit] = entries
+            self._entries[commit] = _read_entries(self.git, commit)
         return self._entries[commit]
 
     def files(self, commit: str) -> set[str]:
@@ -72,3 +75,18 @@ class Listings:
         if old == new:
             return set()
         return self.entries(old).items() ^ self.entries(new).items()
+
+
+def _read_entries(git: Git, commit: str) -> dict[str, TreeEntry]:
+    if known := _recent.get((git.folder, commit)):
+        return known
+    entries = {}
+    for record in git.records("ls-tree", "-r", "--full-tree", commit):
+        description, _, path = record.partition("\t")
+        mode, _, id = description.split()
+        entries[path] = TreeEntry(mode, id)
+    if _ID.fullmatch(commit):
+        if len(_recent) >= MAX_RECENT:
+            _recent.clear()
+        _recent[git.folder, commit] = entries
+    return entries

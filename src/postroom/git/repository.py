@@ -14,6 +14,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import IO, Self
 
+from postroom.core.repository import find_common_dir
 from postroom.git import commit_cache
 
 TIMEOUT_S = 600.0
@@ -237,6 +238,8 @@ class Repository(Git):
     @cached_property
     def git_dir(self) -> Path:
         usual = self.folder / self._variables.get("GIT_DIR", ".git")
+        if "GIT_DIR" not in self._variables and usual.is_file():  # a worktree or a submodule
+            usual = find_common_dir(self.folder)
         if (usual / "HEAD").is_file() and (usual / "objects").is_dir() and not (usual / "commondir").exists():
             return usual.resolve()
         return Path(self("rev-parse", "--path-format=absolute", "--git-common-dir"))

@@ -52,7 +52,8 @@ def list_settings(clone: Repository, options: Mapping[str, str]) -> list[Setting
 
 def read_secret_files(clone: Repository) -> dict[str, str]:
     """Return the secrets in the ignored `.env` files of a clone, or of a worktree and its clone, with their sources."""
-    settings = [path for path in filter(is_settings_file, list_ignored(clone)) if (clone.folder / path).is_file()]
+    ignored = clone.records("ls-files", "--ignored", "--others", "--directory", "--exclude-standard")
+    settings = [path for path in filter(is_settings_file, ignored) if (clone.folder / path).is_file()]
     secrets = secret_files.read(clone, copied=settings, commits=[], warnings=[])
     if main := clone.find_main_checkout():
         secrets |= read_secret_files(main)
