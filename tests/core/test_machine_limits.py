@@ -1,10 +1,12 @@
 """The limits that apply to a machine and its runners, by default and as written."""
 
+import os
+
 import pytest
 import tomlkit
 
 from postroom.core import settings_loader
-from postroom.core.machine_limits import Capacity, MachineLimits
+from postroom.core.machine_limits import Capacity, MachineLimits, count_usable_cores
 from postroom.core.settings import Runner
 
 RUNNER = {"queues": ["a"], "program": "claude", "repository": "."}
@@ -84,3 +86,13 @@ def test_a_runner_has_the_recommended_behaviour_by_default():
     assert runner.ci
     assert runner.check_merge
     assert runner.pause_on_broken_base
+
+
+@pytest.mark.parametrize(
+    ("quota", "cores"), [("max 100000", 8), ("250000 100000", 2), ("50000 100000", 1), ("1600000 100000", 8)]
+)
+def test_only_the_cores_of_the_container_are_usable(tmp_path, monkeypatch, quota, cores):
+    monkeypatch.setattr(os, "cpu_count", lambda: 8)
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _: set(range(8)), raising=False)
+    (tmp_path / "cpu.max").write_text(f"{quota}\n")
+    assert count_usable_cores(tmp_path) == cores

@@ -2,6 +2,7 @@
 
 import math
 import os
+import sys
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple, Self
@@ -89,6 +90,15 @@ class Capacity(NamedTuple):
     def share_memory_gb(self, at_once: int) -> float:
         """Let runs share half of the memory. Each gets 2 GB if the machine can spare that."""
         return round(max(self.memory_gb / 2 / at_once, min(2, self.memory_gb * 0.75)), 1)
+
+
+def count_usable_cores(cgroup: Path = Path("/sys/fs/cgroup")) -> int:
+    """Return how many cores this process may keep busy. A container sees all of the machine's."""
+    cores = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
+    with suppress(OSError, ValueError):  # "max" stands for no quota
+        quota, period = map(int, (cgroup / "cpu.max").read_text().split())
+        cores = min(cores, max(1, quota // period))
+    return cores
 
 
 def _read_maximum(file: Path) -> float:

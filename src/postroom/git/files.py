@@ -38,11 +38,14 @@ def locked(path: Path, *, timeout_s: float = TIMEOUT_S, shared: bool = False) ->
 def take_turn(paths: Sequence[Path], *, while_waiting: Callable[[], None]) -> Iterator[None]:
     """Hold the first of these locks that becomes free. Other processes may keep them for as long as their tests take.
 
-    `while_waiting` is called again and again, and may raise to give up.
+    The deadline is for each holder, since a long line is no stall. `while_waiting` is called again and again, and may
+    raise to give up.
     """
-    deadline = time.monotonic() + MAX_TURN_WAIT_S
+    deadlines: dict[int, float] = {}
     with ExitStack() as stack:
         while not any(_try_lock(path, stack) for path in paths):
+            taken_at = max(path.stat().st_mtime_ns for path in paths)
+            deadline = deadlines.setdefault(taken_at, time.monotonic() + MAX_TURN_WAIT_S)
             if time.monotonic() > deadline:
                 raise Busy(f"another run still holds the lock on {paths[0]}")
             while_waiting()
@@ -55,6 +58,7 @@ def _try_lock(path: Path, stack: ExitStack) -> bool:
         stack.enter_context(locked(path, timeout_s=-1))
     except Busy:
         return False
+    os.utime(path)
     return True
 
 

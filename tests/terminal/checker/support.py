@@ -27,6 +27,11 @@ class Cart(unittest.TestCase):
 BREAK = "sed -i 's/sum(prices)/max(prices)/' src/cart.py"
 COMMIT = "git add -A; git commit -qm Work"
 _END = "-- exit code "
+_PRETEND_CORES = """import sys
+if "postroom" in sys.orig_argv:
+    from postroom.core import machine_limits
+    machine_limits.count_usable_cores = lambda: {count}
+"""
 
 
 @cache
@@ -203,7 +208,7 @@ class Team:
         """Let the agents that start from now on see this many cores."""
         startup = self.data.with_name("startup")
         startup.mkdir()
-        (startup / "sitecustomize.py").write_text(f"import os\nos.cpu_count = lambda: {count}\n")
+        (startup / "sitecustomize.py").write_text(_PRETEND_CORES.format(count=count))
         self.variables["PYTHONPATH"] = str(startup)
 
     def start(self, name, *options, check=CHECK, folder=None):

@@ -236,14 +236,15 @@ def test_a_secret_that_only_a_settings_file_has_is_redacted_from_the_command(tea
     assert not [file for file in team.data.glob("*.db*") if SECRET.encode() in file.read_bytes()]
 
 
-def test_checks_run_side_by_side_and_end_with_their_checkers(team):
+def test_checks_with_the_same_port_and_files_run_side_by_side_and_end_with_their_checkers(team):
     def find_sleepers():
         processes = psutil.process_iter(["cmdline"])
         return [process for process in processes if process.info["cmdline"] == ["sleep", seconds]]
 
     seconds = str(10_000 + os.getpid())
     team.pretend_cores(2)
-    check = f"if test -e slow; then sleep {seconds}; fi; {CHECK}"
+    serve = f"import os, socket; server = socket.create_server(('127.0.0.1', 8123)); os.system('exec sleep {seconds}')"
+    check = f'if test -e slow; then mkdir /tmp/held ~/held && python -c "{serve}"; fi; {CHECK}'
     agents = [
         team.await_start(team.start("ann", "--worktree", check=check)),
         team.start("bob", "--worktree", check=check),
@@ -256,3 +257,22 @@ def test_checks_run_side_by_side_and_end_with_their_checkers(team):
     for agent in agents:
         agent.find_checker().kill()
     wait_until(lambda: not find_sleepers())
+
+
+def test_checks_that_share_a_folder_take_turns_although_each_has_its_own_name(team, tmp_path):
+    shared = tmp_path / "shared"
+    shared.mkdir()
+    team.share(shared)
+    team.pretend_cores(2)
+    check = f"if test -e slow; then until test -e {shared}/go; do sleep 0.05; done; fi; {CHECK}"
+    options = ("--worktree", "--env", "NAME={name}")
+    ann = team.await_start(team.start("ann", *options, check=check))
+    bob = team.start("bob", *options, check=check)
+    for agent, progress in [(ann, "ann's check runs"), (bob, "bob's check waits for ann's check")]:
+        id = team.create("Work")
+        agent.claim(id)
+        agent.begin(f"touch slow; postroom todo complete {id}")
+        wait_until(lambda progress=progress: progress in team.run("agents"))
+    (shared / "go").touch()
+    assert ann.finish().code == 0
+    assert bob.finish().code == 0

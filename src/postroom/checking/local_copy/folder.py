@@ -28,7 +28,6 @@ def lock_local_folder(data: Path, clone: Path, *, while_waiting: OnProgress) -> 
     folder.mkdir(0o700, exist_ok=True)
     repository = _lock_of(root, clone)
     with take_turn([folder], while_waiting=lambda: while_waiting(_read_note(repository))):
-        folder.touch()
         try:
             yield folder
         except OSError as error:

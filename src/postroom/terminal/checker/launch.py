@@ -18,6 +18,7 @@ from postroom.checking.local_copy.settings import read_secret_files
 from postroom.checking.local_copy.templates import Templates
 from postroom.core.address import data_folder
 from postroom.core.ids import new_id
+from postroom.core.machine_limits import count_usable_cores
 from postroom.core.process import read_process
 from postroom.core.redaction import Redactor, find_in_command
 from postroom.core.version import call_internal
@@ -111,7 +112,7 @@ def start_checker(
     sandbox = configuration.sandbox
     secrets = configuration.environment.secrets | read_secret_files(git)
     secrets |= find_in_command(options.command) | options.templates.secrets
-    cores = os.cpu_count() or 1
+    cores = count_usable_cores()
     launch = Launch(
         **vars(options),
         id=new_id("ck"),

@@ -123,7 +123,10 @@ class CheckRunner:
             if self._last_pass and self._serves(self._last_pass, submission, folder):
                 logger.info("The check of %.7s reuses an earlier pass of the same files", submission.commit)
                 return self._last_pass.result
-            is_apart = launch.confinement.shares_nothing or is_kept_apart(Repository(root), launch.templates)
+            if launch.confinement.is_sandboxed:
+                is_apart = launch.confinement.shares_nothing
+            else:
+                is_apart = is_kept_apart(Repository(root), launch.templates)
             if submission.is_users and self.must_learn_hosts():
                 is_apart = False
             with take_turn_to_test(
