@@ -85,6 +85,7 @@ async def send_twice(page, button, data):
     created = count_created(data)
     request = first.request
     headers = {name: value for name, value in (await request.all_headers()).items() if name != "content-length"}
+    headers["connection"] = "close"  # Playwright would reuse an idle connection just as the daemon closes it
     url = request.url.replace("postroom.localhost", "127.0.0.1")
     second = await page.request.post(url, data=request.post_data, headers=headers, max_redirects=0)
     assert first.status == 303 or (first.status == 200 and url.endswith("/colleagues"))
