@@ -3,6 +3,8 @@
 import os
 import re
 import sys
+from functools import partial
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +18,7 @@ from postroom.cli.work import draw_requirements
 from postroom.core import caller
 from postroom.core.files import decode, expand_path, normalize_newlines
 from postroom.core.repository import find_root
-from postroom.core.request import call, call_with_checkout
+from postroom.core.request import call, call_with_checkout, read_pages
 from postroom.core.teams import read_team_id
 from postroom.core.text import printable
 from postroom.errors import Forbidden, Invalid, NotFound, TooLarge
@@ -180,13 +182,15 @@ def _choose_next_command(plan: Plan) -> str | None:
 
 
 def _find_newest() -> str:
-    plans = call("GET", "/v1/plans", limit=20)["plans"]
+    found = read_pages(partial(call, "GET", "/v1/plans"), "plans")
+    team_id = _read_team_of(os.curdir)
+    if team_id:
+        found = (plan for plan in found if _read_team_of(plan["directory"]) in ("", team_id))
+    plans = list(islice(found, 20))
+    if not plans and team_id:
+        raise NotFound("this team has no plan yet", hint="postroom plan list")
     if not plans:
         raise NotFound("there is no plan yet", hint="postroom todo list")
-    if team_id := _read_team_of(os.curdir):
-        plans = [plan for plan in plans if _read_team_of(plan["directory"]) in ("", team_id)]
-        if not plans:
-            raise NotFound("the newest plans belong to other teams", hint="postroom plan list")
     if unfinished := [short(plan["id"]) for plan in plans[1:] if plan["state"] in ("running", "stuck")]:
         click.echo(f"Other plans are unfinished too, such as {unfinished[0]}: postroom plan list", err=True)
     return str(plans[0]["id"])
