@@ -1,6 +1,7 @@
 """List the files of commits, and compare two such lists."""
 
 import re
+from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
@@ -50,8 +51,8 @@ class Listings:
         self.git = git
         self._entries: dict[str, dict[str, TreeEntry]] = {}
 
-    def entries(self, commit: str) -> dict[str, TreeEntry]:
-        """Return all entries by their paths."""
+    def entries(self, commit: str) -> Mapping[str, TreeEntry]:
+        """Return all entries by their paths. Other callers get the same mapping."""
         if commit not in self._entries:
             self._entries[commit] = _read_entries(self.git, commit)
         return self._entries[commit]
