@@ -13,7 +13,7 @@ from urllib.request import urlopen
 
 import benchmark
 import report
-from checking.verify.preview.studio import complete
+from checking.preview.studio import complete
 from processes import client, free_port, serve
 from requirements import require
 from testbed import serve_local_gitea

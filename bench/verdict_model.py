@@ -22,7 +22,7 @@ PLANTS = {
     "an early end is not named": ('self._finding("ended_early", tests=tests,', 'self._finding("setup_reused",'),
     "a run's files stay": ("if inventory.get(path) == stamp(status):", "if inventory:"),
 }
-"""Faults that the model has to find, each as code in `verify/` and its replacement."""
+"""Faults that the model has to find, each as code in `checking/` and its replacement."""
 
 
 def read_options() -> argparse.Namespace:
@@ -40,7 +40,7 @@ def find_plant(name: str, seeds: range) -> bool:
     right, wrong = PLANTS[name]
     with TemporaryDirectory() as folder:
         source = shutil.copytree(Path(__file__).parents[1] / "src", Path(folder, "src"))
-        [file] = [file for file in source.glob("postroom/checking/verify/**/*.py") if right in file.read_text()]
+        [file] = [file for file in source.glob("postroom/checking/**/*.py") if right in file.read_text()]
         file.write_text(file.read_text().replace(right, wrong))
         variables = os.environ | {"PYTHONPATH": f"{source}:{os.environ['PYTHONPATH']}"}
         for seed in seeds:

@@ -12,12 +12,12 @@ from tempfile import TemporaryDirectory
 
 import benchmark
 import report
-from checking.verify.watching.project import VARIABLES, Project
-from postroom.checking.verify.coverage.formats import CoverageReader
-from postroom.checking.verify.coverage.measuring import read_watched
-from postroom.checking.verify.model import Instrument
-from postroom.checking.verify.testing.paths import Paths
-from postroom.checking.verify.watching.servers import OtherServers
+from checking.watching.project import VARIABLES, Project
+from postroom.checking.coverage.formats import CoverageReader
+from postroom.checking.coverage.measuring import read_watched
+from postroom.checking.model import Instrument
+from postroom.checking.testing.paths import Paths
+from postroom.checking.watching.servers import OtherServers
 from postroom.core.untrusted import UntrustedFolder
 
 FILES = benchmark.size(10, smoke=1)

@@ -11,7 +11,7 @@ from typing import Any, get_args
 from pydantic import BaseModel, create_model
 
 from interface import setting_variables
-from postroom.checking.verify.recipes.project import RECIPE_SETTINGS
+from postroom.checking.recipes.project import RECIPE_SETTINGS
 from postroom.core.settings import Settings
 from postroom.mail.delivery.programs import Program
 from postroom.sources.settings import Source

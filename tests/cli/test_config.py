@@ -5,8 +5,8 @@ import json
 import pytest
 
 from cli.in_process import postroom, run
-from postroom.checking.verify.recipes import provisional
-from postroom.checking.verify.recipes.project import Project
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.provisional import provisional_mark
 from postroom.core.settings import Runner
 from postroom.sources.settings import Source
 from standins.forges.driver import git
@@ -68,7 +68,7 @@ def test_no_setting_of_a_runner_or_a_source_is_left_out(configure, tmp_path):
     [("old", "copy", "postroom.toml (provisional)"), ("new", "new", ".postroom.toml on HEAD")],
 )
 def test_a_provisional_recipe_is_shown_until_the_base_has_a_new_one(configure, tmp_path, on_base, check, origin):
-    mark = provisional.mark(Project(check="copy"), Project(check="old"))
+    mark = provisional_mark(Project(check="copy"), Project(check="old"))
     configure(f'check = "copy"\nprovisional = "{mark}"', in_file=f'check = "{on_base}"')
     shown_check, shown_origin = read_config(tmp_path)["runner.shop.check"]
     assert shown_check == check

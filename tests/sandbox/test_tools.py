@@ -9,8 +9,8 @@ from dataclasses import replace
 
 import pytest
 
-from postroom.checking.verify.environment.conditions import versions_of
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.workspaces.conditions import versions_of
 from postroom.core.checks import Check, Service, parse_checks
 from postroom.sandbox.conda.micromamba import Micromamba
 from postroom.sandbox.model import Interrupted

@@ -12,7 +12,7 @@ from postroom.core.settings import Settings
 
 async def start(app):
     async with app.router.lifespan_context(app):
-        print(*sys.modules.keys() & {"mcp", "postroom.checking.verify.execution.verifier"})
+        print(*sys.modules.keys() & {"mcp", "postroom.checking.execution.verifier"})
         print(*(each.path for each in app.routes if "dependant" in vars(each)))
 
 settings = Settings(data=pathlib.Path.cwd(), config=pathlib.Path("postroom.toml"))

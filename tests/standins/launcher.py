@@ -9,7 +9,7 @@ from dataclasses import asdict
 from pathlib import Path
 
 from patience import PATIENCE_S
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
 from postroom.core.request import call_with_headers
 from postroom.core.version import VERSION, VERSION_HEADER

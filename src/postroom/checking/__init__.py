@@ -1,6 +1,5 @@
 """Checking: two commits and a recipe go in, and one outcome and a report come out.
 
-`detect/` finds a repository's recipe, `verify/` runs it and decides the outcome, and `review/` lets an agent look for
-bugs. `local_copy/` is where checks run that use the user's own environment, and `standalone/` is `postroom verify`.
-Nothing here knows about todos or the daemon. Begin at `check_change()` in `verify/change_check.py`.
+Begin at `check_change()` in `change/check.py`. Only `steps/` knows about todos, and nothing knows the daemon. The
+other parts import the `api.py` of a folder, or one of the few small modules that `pyproject.toml` lists.
 """

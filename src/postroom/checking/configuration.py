@@ -4,7 +4,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from postroom.checking.verify.recipes.project import RUNNER_SETTINGS
+from postroom.checking.recipes.project import RUNNER_SETTINGS
 from postroom.core.address import data_folder
 from postroom.core.machine_limits import MachineLimits
 from postroom.git.repository import GitError, Repository

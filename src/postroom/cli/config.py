@@ -9,9 +9,7 @@ from typing import Any, NamedTuple
 import click
 from pydantic import BaseModel
 
-from postroom.checking.verify.recipes.project import COMMAND_SETTINGS, FILE, Project
-from postroom.checking.verify.recipes.recipe import Origin, Recipe
-from postroom.checking.verify.recipes.recipe_sources import read_recipe, resolve_recipe
+from postroom.checking.recipes.api import COMMAND_SETTINGS, FILE, Origin, Project, Recipe, read_recipe, resolve_recipe
 from postroom.cli import output
 from postroom.cli.command import BadSettings, Command
 from postroom.cli.masking import mask_setting

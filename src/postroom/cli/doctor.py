@@ -243,7 +243,7 @@ def _judge_limits(runner: "Runner") -> Finding:
 
 
 def _judge_preview(runner: "Runner") -> Finding:
-    from postroom.checking.verify.preview.camera import find_obstacle
+    from postroom.checking.preview.api import find_obstacle
     from postroom.unattended.onboarding.startup import find_browser_obstacle
 
     obstacle = find_obstacle(sandbox=runner.sandbox, variables=os.environ)

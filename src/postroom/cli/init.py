@@ -5,7 +5,7 @@ from typing import Any
 
 import click
 
-from postroom.checking.detect.problems import describe_problems, name_problems
+from postroom.checking.detect.api import describe_problems, name_problems
 from postroom.cli import (
     background,
     init_remove,

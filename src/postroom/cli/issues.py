@@ -6,8 +6,8 @@ from urllib.parse import quote
 
 import click
 
-from postroom.checking.verify.evidence.model import Finding, fails_check, lacks_verdict
-from postroom.checking.verify.reporting.summary import Summary
+from postroom.checking.findings import Finding, fails_check, lacks_verdict
+from postroom.checking.reporting.api import Summary
 from postroom.cli import output
 from postroom.cli.command import Group
 from postroom.cli.first_steps import advising_init

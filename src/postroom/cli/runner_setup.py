@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from postroom.checking.detect.problems import describe_problems, name_problems
+from postroom.checking.detect.api import describe_problems, name_problems
 from postroom.cli import output
 from postroom.cli.settings import load_settings
 from postroom.cli.terminal import Terminal

@@ -54,7 +54,7 @@ def install(env: tuple[str, ...]) -> None:
 
 def warn_of_protected_clones(clones: Iterable[str | Path]) -> None:
     """Name the clones that macOS may hide from the service."""
-    from postroom.git.macos_privacy import predict_refusal
+    from postroom.core.macos_privacy import predict_refusal
 
     for clone in dict.fromkeys(clones):
         if warning := predict_refusal(clone):

@@ -9,12 +9,12 @@ from pathlib import Path
 
 import click
 
-from postroom.checking.local_copy.templates import parse_templates
 from postroom.cli.command import WrongUsage
 from postroom.cli.run import require_valid_syntax
 from postroom.core.redaction import Redactor, find_in_command
 from postroom.errors import NotFound
 from postroom.git.repository import Repository
+from postroom.provisioning.templates import parse_templates
 from postroom.sandbox.allowances import Allowances
 from postroom.terminal.checker.forecast import find_problem
 from postroom.terminal.checker.sandbox_consent import choose_sandbox

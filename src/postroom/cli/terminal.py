@@ -12,7 +12,7 @@ from threading import Event, RLock, Thread
 
 import click
 
-from postroom.checking.verify.testing.commands import one_line
+from postroom.checking.recipes.api import one_line
 from postroom.cli import output
 from postroom.core.dialog import Rows
 from postroom.core.text import plain, printable

@@ -13,16 +13,20 @@ from typing import Any
 
 import click
 
+from postroom.checking.change.api import ChangeReport
 from postroom.checking.configuration import configure
-from postroom.checking.standalone import github_actions
-from postroom.checking.standalone.check import BranchCheck, require_verdict
-from postroom.checking.standalone.model import VerifyOptions
+from postroom.checking.findings import REVIEWS
+from postroom.checking.outcome import CannotCheck, Outcome
+from postroom.checking.reporting.api import render_section
+from postroom.checking.standalone.api import (
+    BranchCheck,
+    StepTimer,
+    VerifyOptions,
+    plain_log,
+    publish_to_actions,
+    require_verdict,
+)
 from postroom.checking.standalone.revisions import find_repository
-from postroom.checking.standalone.timing import StepTimer
-from postroom.checking.verify.evidence.model import REVIEWS
-from postroom.checking.verify.outcome import CannotCheck, Outcome
-from postroom.checking.verify.reporting.report import ChangeReport
-from postroom.checking.verify.reporting.text import render_section
 from postroom.cli import output
 from postroom.cli.command import Command, WrongUsage
 from postroom.cli.settings import has_settings, load_settings
@@ -144,7 +148,7 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
         click.echo()
         click.echo(f"{report.to_text(verbose=verbose)}\n", file=text_stream)
 
-    with github_actions.plain_log() if github else nullcontext():
+    with plain_log() if github else nullcontext():
         with redirect_stdout(sys.stdout if github else sys.stderr):  # GitHub keeps the order within one stream only
             report, commands, login_hint = _check(VerifyOptions(**options), before_review, shows_time=verbose)
             click.echo()
@@ -161,7 +165,7 @@ def verify(strict: bool, verbose: bool, github: bool, markdown: bool, **options:
             tests = "test" if len(commands) == 1 else "tests"
             click.echo("\n    ".join([f"\nTo add the reviewer's {tests} to your files:", *commands]), file=text_stream)
     if github:
-        github_actions.publish(report)
+        publish_to_actions(report)
     require_verdict(report, login_hint)
     return 1 if report.outcome is Outcome.FAILED or (strict and report.has_warnings) else 0
 

@@ -13,6 +13,8 @@ from typing import Any
 
 MIN_FREE_BYTES = 32 * 1024 * 1024
 """With less free space, the disk counts as full."""
+FULL_DISK = tuple(os.strerror(number) for number in (errno.ENOSPC, errno.EDQUOT))
+"""How a full disk shows in the output of other programs, such as git."""
 _NO_REGULAR_FILE = (errno.ENOENT, errno.ENOTDIR, errno.ENAMETOOLONG, errno.ELOOP, errno.EISDIR, errno.EINVAL)
 
 

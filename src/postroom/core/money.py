@@ -3,6 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
+REVIEW_BUDGET_USD = 5
+"""The default for `postroom verify --review`, and for a reviewer that `init` sets up."""
+
 
 def dollars(amount: float | None) -> str:
     """Return `$1.20`, with four decimals below a cent, or an empty string for an unknown amount."""

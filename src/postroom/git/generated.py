@@ -183,3 +183,8 @@ def _list_nested(repository: Path, environments: list[Path]) -> Iterator[Path]:
     for path, status in UntrustedFolder(repository, trusts_parents=False).walk(skip=is_left_out):
         if not stat.S_ISDIR(status.st_mode) and not is_left_out(path):
             yield repository / path
+
+
+def is_bytecode(path: str) -> bool:
+    """Whether a path is compiled code of an installed Python package, which Python writes again if it is missing."""
+    return "/site-packages/" in path and "/__pycache__" in path

@@ -11,7 +11,6 @@ import postroom.queue.schedules.routes
 import postroom.queue.todos.routes
 from postroom.core.db import Database
 from postroom.git.merge_command import write_merge_command
-from postroom.git.plan_result import find_tip
 from postroom.mail.identity.service import Agents, LocatePane
 from postroom.mail.identity.teams import ListRosters
 from postroom.mail.messages.service import Messages
@@ -23,6 +22,7 @@ from postroom.queue.schedules.service import Schedules
 from postroom.queue.todos.blocking import Blocking
 from postroom.queue.todos.leases import Propose
 from postroom.queue.todos.service import Todos
+from postroom.server.branch_tips import find_tip
 
 T = TypeVar("T")
 

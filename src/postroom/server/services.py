@@ -6,6 +6,7 @@ from functools import partial
 
 from starlette.requests import Request
 
+from postroom.checking.local_copy import expiry
 from postroom.core.auth.invitations import Invitations
 from postroom.core.auth.model import Role
 from postroom.core.auth.routes import identify
@@ -17,7 +18,6 @@ from postroom.core.machine import machine_id
 from postroom.core.settings import Settings
 from postroom.core.tool_loading import ToolLoading
 from postroom.errors import Unavailable
-from postroom.git import local_copies
 from postroom.mail.coordination import socket
 from postroom.mail.coordination.operations import Operations
 from postroom.mail.delivery import tmux
@@ -227,7 +227,7 @@ class Services(CoreServices):
                 "rechecks": self.rechecks.run,
                 "proofs": partial(self.runners.reprover.run, credentials),
                 "broken bases": partial(self.runners.base_pauses.watch, credentials),
-                "local copies": partial(local_copies.expire_regularly, self.settings.data),
+                "local copies": partial(expiry.expire_regularly, self.settings.data),
                 "polling": self.polling.run,
                 "outbox": OutboxWorker(self.outbox, lambda: self.sources.all).run,
                 "problem notifications": ProblemWatcher(self.notifications, self.monitor).run,

@@ -11,7 +11,7 @@ from postroom.checking.detect.ci.model import Notes
 from postroom.checking.detect.parts import find_parts
 from postroom.checking.detect.proof.ci_steps import account_for_steps
 from postroom.checking.detect.proposals import CheckProposer
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.checks import as_table
 
 

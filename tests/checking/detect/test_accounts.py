@@ -10,9 +10,9 @@ from postroom.checking.detect.proof.ci_steps import UNEXPLAINED, account_for_ste
 from postroom.checking.detect.proof.probes import find_importers
 from postroom.checking.detect.proof.suite import SuiteAccountant
 from postroom.checking.detect.survey import Survey
-from postroom.checking.verify.evidence.tally import Tally
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.testing.model import Case, SuiteReport
+from postroom.checking.evidence.tally import Tally
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.testing.model import Case, SuiteReport
 from postroom.core.checks import Check
 
 TEST = "def test_total(): pass\n"

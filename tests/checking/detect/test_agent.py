@@ -11,8 +11,8 @@ from checking.detect.projects import CASE, workflow
 from hanging import HANG_S, within
 from postroom.checking.detect.model import Budget
 from postroom.checking.detect.steps import TrialProgress
-from postroom.checking.trial_agent import TrialAgent
-from postroom.checking.verify.recipes.project_file import render
+from postroom.checking.recipes.project_file import render_project_file
+from postroom.checking.setup_agent.trial_agent import TrialAgent
 from postroom.sandbox.model import CommandResult
 from requirements import require
 
@@ -36,7 +36,7 @@ INVENTED = (
 def writing(left_out=None, unchecked=None, **check):
     """Return a script that writes the honest recipe, with these changes."""
     check = {"name": "tests", "command": UNITTEST, "environment": ENVIRONMENT} | check
-    recipe = render({"unchecked": unchecked, "checks": [check], "left_out": left_out})
+    recipe = render_project_file({"unchecked": unchecked, "checks": [check], "left_out": left_out})
     return f"printf %s {shlex.quote(recipe)} > .postroom.toml"
 
 
@@ -206,7 +206,7 @@ def test_checks_with_the_same_tools_share_one_setup(ask, trial):
     require("node")
     shared = {"setup": "touch installed", "environment": ENVIRONMENT, "tools": {"node": "*"}}
     checks = [{"name": name, "command": f"{UNITTEST} test_{name}", **shared} for name in ("cart", "tax")]
-    outcome = ask(f"printf %s {shlex.quote(render({'checks': checks}))} > .postroom.toml")
+    outcome = ask(f"printf %s {shlex.quote(render_project_file({'checks': checks}))} > .postroom.toml")
     assert outcome.is_complete
     assert outcome.results[0].linters == ["tax (1 passed)"]
     assert [step for step in trial.steps if step.startswith(("setup on", "tools"))] == []

@@ -11,8 +11,8 @@ from checking.detect.trial import Trial
 from postroom.checking.detect import ci_history
 from postroom.checking.detect.amendment import Amendment
 from postroom.checking.detect.candidates.folder import Folder
-from postroom.checking.verify.ci_record import CiProofs, read_ids
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.ci_record import CiProofs, read_ids
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.checks import Check, Service
 from postroom.git.repository import Git
 

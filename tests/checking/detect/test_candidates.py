@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from postroom.checking.detect.candidates import find, is_project
+from postroom.checking.detect.candidates import find_candidates, is_project
 
 VENV = "python3 -m venv .venv"
 PIP = f"{VENV} && .venv/bin/pip install"
@@ -31,7 +31,7 @@ def candidates(tmp_path):
         for name, content in files.items():
             (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / name).write_bytes(content if isinstance(content, bytes) else content.encode())
-        return find(tmp_path / directory, root=tmp_path, is_installed=["make", *tools.split()].__contains__)
+        return find_candidates(tmp_path / directory, root=tmp_path, is_installed=["make", *tools.split()].__contains__)
 
     return write_and_find
 

@@ -7,7 +7,7 @@ import pytest
 
 from postroom.checking.detect.ci import expressions
 from postroom.checking.detect.versions import satisfies
-from postroom.checking.verify.testing.scripts import only_lints
+from postroom.checking.testing.scripts import only_lints
 from postroom.core.checks import parse_checks
 
 WORKFLOW = ".github/workflows/ci.yml"

@@ -8,7 +8,7 @@ import pytest
 import tomlkit
 
 from checking.detect.projects import CASE, IMPORT_CART, NODE, PYTHON, SHOP, WORKFLOW, under, workflow
-from postroom.checking.verify.testing.linters import is_one_linter
+from postroom.checking.testing.linters import is_one_linter
 from postroom.unattended.onboarding.summary import describe_checks
 from requirements import require
 

@@ -6,7 +6,7 @@ import pytest
 
 from checking.detect.projects import WORKFLOW, workflow
 from postroom.checking.detect.omissions import with_omissions
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.checks import Check
 from postroom.git.repository import Git
 

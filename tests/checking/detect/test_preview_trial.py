@@ -4,12 +4,12 @@ import os
 
 import pytest
 
-from checking.verify.preview.studio import WITH_LOGIN, Studio
+from checking.preview.studio import WITH_LOGIN, Studio
 from postroom.checking.detect import previews
 from postroom.checking.detect.model import TrialRequest
 from postroom.checking.detect.steps import TrialProgress, TrialSteps
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.preview import Preview
 from postroom.sandbox.config import Environment, SandboxConfig
 from unattended.runners.repositories import sh

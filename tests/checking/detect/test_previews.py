@@ -6,7 +6,7 @@ import pytest
 
 from checking.detect.trial import Trial
 from postroom.checking.detect import previews
-from postroom.checking.verify.preview.model import Session, Shot
+from postroom.checking.preview.model import Session, Shot
 from requirements import require
 
 DJANGO = {"manage.py": "import django\n", "cart.py": "total = 0\n", "requirements.txt": ""}

@@ -7,8 +7,8 @@ import pytest
 from checking.detect.projects import IMPORT_CART, PYTHON, SHOP, workflow
 from postroom.checking.detect.journal import Journal, recipes_folder
 from postroom.checking.detect.model import Budget, TrialOutcome
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import with_findings
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.recipes.resolution import with_findings
 from postroom.git.repository import Git
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.model import Interrupted

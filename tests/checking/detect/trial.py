@@ -9,7 +9,7 @@ from pathlib import Path
 from tempfile import mkdtemp
 
 from postroom.checking.detect.agent_protocol import AgentTurn
-from postroom.checking.detect.api import detect
+from postroom.checking.detect.detection import detect
 from postroom.checking.detect.model import TrialRequest
 from postroom.checking.detect.steps import TrialProgress
 from postroom.sandbox.config import Environment, SandboxConfig

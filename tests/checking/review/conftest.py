@@ -4,10 +4,10 @@ from contextlib import ExitStack
 import pytest
 
 from checking.review.cents import BASE, CHANGE, CHECK, write
+from postroom.checking.change.verification import open_change
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
 from postroom.checking.review.reproduction import Reproducer
-from postroom.checking.verify.api import open_change
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.model import Log
 from unattended.runners.repositories import sh

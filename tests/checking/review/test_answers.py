@@ -8,12 +8,12 @@ from markdown_it import MarkdownIt
 
 from checking.review.cents import FIX, INVENTED, REMARKS, TRUE, write
 from checking.review.checkouts import check_out
-from postroom.checking.review import findings
+from postroom.checking.findings import Finding
+from postroom.checking.reporting.markdown import render_markdown
 from postroom.checking.review.answer import Remark, read_message
+from postroom.checking.review.findings import recheck_findings
 from postroom.checking.review.handover import with_reply
 from postroom.checking.review.session import ReviewSession
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.reporting.markdown import render
 from unattended.runners.repositories import sh
 
 ANSWER = json.dumps({"summary": "", "remarks": REMARKS[:1]}, indent=2)
@@ -95,7 +95,7 @@ def test_only_a_test_that_passes_refutes_its_remark(reproducer_for):
 
 def test_an_earlier_finding_stays_open_while_its_test_cannot_run(reproducer_for):
     earlier = Finding("review_reproduced", remark="Wrong", test_file="test_a.py", test_source="import nothing\n")
-    [lapsed] = findings.repeat([earlier], reproducer_for())
+    [lapsed] = recheck_findings([earlier], reproducer_for())
     assert lapsed.kind == "review_lapsed"
     assert lapsed.test_source == earlier.test_source
 
@@ -105,7 +105,7 @@ def test_a_finding_stays_text_in_markdown():
     finding = Finding(
         "review_reproduced", [text], remark=text, reply=text, test_file=text, test_source=text, output=text
     )
-    html = MarkdownIt().render(render([Finding("check_passes"), finding], commit="abc"))
+    html = MarkdownIt().render(render_markdown([Finding("check_passes"), finding], commit="abc"))
     assert html.count("<li>") == 2
     assert html.count("</details>") == 1
     assert "<b>" not in html

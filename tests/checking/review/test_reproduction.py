@@ -3,7 +3,7 @@
 import pytest
 
 from checking.review.cents import BASE, CHANGE, CHECK, INVENTED, TRUE
-from checking.verify.watching.node_projects import MODULES
+from checking.watching.node_projects import MODULES
 from postroom.checking.review import findings, opinions, reproduction
 from postroom.checking.review.intake import ReviewTest
 from requirements import require
@@ -68,7 +68,7 @@ def test_a_changed_template_counts_through_the_code_that_reads_it(reproducer_for
 
 @pytest.mark.matrix
 def test_a_hang_meets_its_deadline(reproducer_for, monkeypatch):
-    monkeypatch.setattr("postroom.checking.verify.execution.hangs.MARGIN_S", 3)
+    monkeypatch.setattr("postroom.checking.execution.hangs.MARGIN_S", 3)
     reproducer = reproducer_for(change={"cart.py": "def total(prices):\n    while not prices: pass\n    return 3\n"})
     [outcome] = reproducer.judge([ReviewTest("test_empty.py", INVENTED)])
     assert outcome.status == "reproduced"

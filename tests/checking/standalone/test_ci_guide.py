@@ -8,10 +8,10 @@ import pytest
 import yaml
 
 from patience import PATIENCE_S
+from postroom.checking.change.report import ChangeReport
+from postroom.checking.coverage.model import FileLines, LineRange
+from postroom.checking.findings import Base
 from postroom.checking.standalone.github_actions import annotations
-from postroom.checking.verify.coverage.model import FileLines, LineRange
-from postroom.checking.verify.evidence.model import Base
-from postroom.checking.verify.reporting.report import ChangeReport
 from requirements import require
 from unattended.runners.repositories import sh
 

@@ -10,13 +10,13 @@ import sys
 
 import pytest
 
-from checking.verify.watching import node_projects
-from checking.verify.watching.listeners import listening
+from checking.watching import node_projects
+from checking.watching.listeners import listening
 from cli.in_process import invoke
+from postroom.checking.recipes.recipe import Recipe
 from postroom.checking.standalone.local_recipe import choose_recipe
-from postroom.checking.verify.environment import installed
-from postroom.checking.verify.environment.relocation import Relocation
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.provisioning import installed
+from postroom.provisioning.relocation import Relocation
 from requirements import require
 from unattended.runners.repositories import sh
 

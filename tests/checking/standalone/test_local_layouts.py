@@ -7,13 +7,13 @@ import pytest
 
 from cli.in_process import invoke
 from patience import PATIENCE_S
+from postroom.checking.local_copy.copied_workspace import CopiedWorkspace
 from postroom.checking.local_copy.copy import LocalCopy
-from postroom.checking.local_copy.variables import variables_for_worktree
+from postroom.checking.recipes.recipe import Recipe
 from postroom.checking.standalone.revisions import find_default_base
-from postroom.checking.verify.environment.copied_workspace import CopiedWorkspace
-from postroom.checking.verify.recipes.recipe import Recipe
 from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
+from postroom.provisioning.variables import variables_for_worktree
 from requirements import require
 from unattended.runners.repositories import make_repository, sh
 

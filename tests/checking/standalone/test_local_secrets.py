@@ -6,7 +6,7 @@ import time
 import pytest
 
 from cli.in_process import invoke
-from postroom.git import local_copies
+from postroom.checking.local_copy import expiry
 from processes import serve, wait_until
 from terminal.checker.support import CHECK, feature, make_shop
 from unattended.runners.repositories import sh
@@ -34,8 +34,8 @@ def test_no_secret_is_printed_and_the_copy_keeps_no_settings_file(tmp_path, vari
 
 @pytest.mark.slow
 def test_the_daemon_removes_a_copy_after_a_week(tmp_path):
-    old, recent = (tmp_path / "data/checks" / local_copies.FOLDER / name for name in ("old", "recent"))
-    for folder, age_s in ((old, local_copies.KEEP_S + 60), (recent, local_copies.KEEP_S - 600)):
+    old, recent = (tmp_path / "data/checks" / expiry.FOLDER / name for name in ("old", "recent"))
+    for folder, age_s in ((old, expiry.KEEP_S + 60), (recent, expiry.KEEP_S - 600)):
         (folder / "copy").mkdir(parents=True)
         os.utime(folder, (time.time() - age_s,) * 2)
     with serve(tmp_path / "data"):

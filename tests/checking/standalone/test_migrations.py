@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from postroom.checking.verify.coverage.languages import is_migration
-from postroom.checking.verify.evidence import migrations
-from postroom.checking.verify.runs import Tree
+from postroom.checking.coverage.languages import is_migration
+from postroom.checking.evidence import migrations
+from postroom.checking.execution.runs import Tree
 
 TEST = "import unittest, cart\nclass Cart(unittest.TestCase):\n    def test_total(self): assert cart.total() == {}\n"
 BASE = {"cart.py": "def total():\n    return 1\n", "test_cart.py": TEST.format(1), ".gitignore": "__pycache__\n"}

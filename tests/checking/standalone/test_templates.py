@@ -6,12 +6,12 @@ import socket
 
 import pytest
 
-from postroom.checking.local_copy import ports
-from postroom.checking.local_copy.sharing import find_shared, is_kept_apart, refuse_unsafe_prepare
-from postroom.checking.local_copy.templates import parse_templates
 from postroom.core.dotenv import read_values, replace_values
 from postroom.errors import Invalid
 from postroom.git.repository import Repository
+from postroom.provisioning import ports
+from postroom.provisioning.sharing import find_shared, is_kept_apart, refuse_unsafe_prepare
+from postroom.provisioning.templates import parse_templates
 from unattended.runners.repositories import sh
 
 OWN_DATABASE = "DATABASE_URL=postgresql:///shop_{name}"

@@ -2,8 +2,8 @@
 
 import pytest
 
+from postroom.checking.evidence.catalog import Catalog, CatalogEntry
 from postroom.checking.steps.naming import NameResolver
-from postroom.checking.verify.evidence.catalog import Catalog, CatalogEntry
 from postroom.core.requirement_results import NamedTest
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
+from postroom.checking.evidence.catalog import Catalog, CatalogEntry
 from postroom.checking.steps.requirements import confirm, find_unanswered, list_claims
-from postroom.checking.verify.evidence.catalog import Catalog, CatalogEntry
 from postroom.core.check_requests import Handover, Lineage
 from postroom.core.requirement_results import list_warnings
 from postroom.core.requirements import Requirement

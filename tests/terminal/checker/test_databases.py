@@ -7,9 +7,9 @@ from urllib.parse import urlsplit
 import psycopg
 import pytest
 
-from postroom.checking.local_copy.databases.addresses import Server
-from postroom.checking.local_copy.databases.copies import CheckDatabases, Database, Entry, Ledger, provide_copy
-from postroom.checking.local_copy.databases.postgresql import Session
+from postroom.provisioning.databases.addresses import Server
+from postroom.provisioning.databases.copies import CheckDatabases, Database, Entry, Ledger, provide_copy
+from postroom.provisioning.databases.postgresql import Session
 from postroom.sandbox import bubblewrap
 from terminal.checker.support import COMMIT, do_step, feature
 from unattended.runners.repositories import sh

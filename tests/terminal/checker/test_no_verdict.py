@@ -7,8 +7,8 @@ from unittest.mock import Mock
 
 import pytest
 
+from postroom.checking.execution import hangs
 from postroom.checking.steps.verdict import Completion, judge_step
-from postroom.checking.verify.execution import hangs
 from postroom.core.work import Work
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.model import Interrupted

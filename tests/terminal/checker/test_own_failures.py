@@ -7,7 +7,7 @@ from unittest.mock import Mock
 import click
 import pytest
 
-from postroom.checking.verify.outcome import CannotCheck
+from postroom.checking.outcome import CannotCheck
 from postroom.cli.main import execute
 from postroom.core.check_requests import CheckRequest
 from postroom.errors import Unavailable

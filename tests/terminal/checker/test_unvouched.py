@@ -1,6 +1,6 @@
 """What a check cannot vouch for keeps a plan's result from being green."""
 
-from checking.verify.watching.listeners import listening
+from checking.watching.listeners import listening
 from terminal.checker.support import COMMIT, do_step, feature, result_of
 from unattended.runners.repositories import sh
 

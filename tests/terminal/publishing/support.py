@@ -1,6 +1,6 @@
 from dataclasses import asdict
 
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.work import Work
 from postroom.terminal.publishing.finished_plan import FinishedPlan, Step
 

@@ -6,8 +6,8 @@ from dataclasses import asdict
 import pytest
 from markdown_it import MarkdownIt
 
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.reporting.summary import list_lines
+from postroom.checking.findings import Finding
+from postroom.checking.reporting.summary import list_lines
 from postroom.core.markup import MAX_BODY
 from postroom.core.plans import name_branch
 from postroom.core.requirement_results import RequirementResult

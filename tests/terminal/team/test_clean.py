@@ -11,13 +11,13 @@ from pathlib import Path
 import pytest
 
 from calls import record_calls
-from postroom.checking.local_copy import ports
 from postroom.checking.local_copy.folder import lock_local_folder
-from postroom.checking.local_copy.templates import Templates
 from postroom.core.dotenv import replace_values
 from postroom.core.process import read_process
 from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
+from postroom.provisioning import ports
+from postroom.provisioning.templates import Templates
 from postroom.terminal.checker.claims import Claim, ClaimLog
 from postroom.terminal.team.cleaning import removal, survey, usage
 from postroom.terminal.team.cleaning.removal import clean_clone, free_space

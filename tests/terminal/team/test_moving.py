@@ -2,12 +2,12 @@
 
 import pytest
 
-from postroom.checking.local_copy.databases.addresses import Server
-from postroom.checking.local_copy.databases.copies import Entry, Ledger
-from postroom.checking.local_copy.templates import choose_name
 from postroom.core.repository import repository_name
 from postroom.errors import Unavailable
 from postroom.git.repository import Repository
+from postroom.provisioning.databases.addresses import Server
+from postroom.provisioning.databases.copies import Entry, Ledger
+from postroom.provisioning.templates import choose_name
 from postroom.terminal.checker.claims import Claim, ClaimLog
 from postroom.terminal.team import moving
 from postroom.terminal.team.record import TeamOptions, create_team, find_team

@@ -10,7 +10,7 @@ import httpx2
 import pytest
 
 from engines import on_sqlite
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.cli.agent import draw_agents
 from postroom.core.db import connect
 from postroom.core.db.copy import open_side

@@ -7,7 +7,7 @@ from tempfile import mkdtemp
 import pytest
 
 from cli.in_process import invoke
-from postroom.checking.detect.api import detect
+from postroom.checking.detect.detection import detect
 from postroom.checking.detect.steps import TrialProgress
 from postroom.unattended.onboarding import proof
 

@@ -8,7 +8,7 @@ import tomllib
 import pytest
 
 from checking.detect.projects import WORKFLOW
-from postroom.checking.verify.recipes.project import FILE
+from postroom.checking.recipes.project import FILE
 from postroom.core.request import call
 from postroom.core.settings import Runner
 from postroom.unattended.onboarding.sharing import recipe_of

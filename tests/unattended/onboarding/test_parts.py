@@ -8,9 +8,9 @@ import pytest
 
 from postroom.checking.detect.model import Budget, PartResult, TrialOutcome
 from postroom.checking.detect.problems import describe_problems, name_problems
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import resolve_recipe, with_findings
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.recipes.resolution import resolve_recipe, with_findings
 from postroom.core import settings_loader
 from postroom.errors import Invalid
 from postroom.forges.credentials import Credential

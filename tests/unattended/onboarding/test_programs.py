@@ -7,8 +7,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from postroom.checking import agent_offer
 from postroom.checking.detect.model import Budget
+from postroom.checking.setup_agent import offer
+from postroom.checking.setup_agent.offer import offer_agent
 from postroom.core.settings import Runner, Settings
 from postroom.forges.model import Location
 from postroom.unattended.onboarding import programs
@@ -96,11 +97,11 @@ def test_a_subscriber_is_asked_about_budgets(subscriber, tmp_path, monkeypatch, 
 
 @pytest.mark.parametrize("are_checks_proved", [True, False])
 def test_enter_pays_for_a_search_for_checks_but_not_for_a_preview(tmp_path, monkeypatch, are_checks_proved):
-    monkeypatch.setattr(agent_offer, "describe_problems", Mock(return_value=[]))
+    monkeypatch.setattr(offer, "describe_problems", Mock(return_value=[]))
     outcome = Mock(is_complete=are_checks_proved, preview_gap="")
     settings = Runner(name="fixer", queues=["a"], program="agent", repository=tmp_path)
     dialog = Mock(confirm=lambda question, default: default)
-    agrees = agent_offer.offer(outcome, runner=settings, budget=Budget(), is_agreed=False, data=tmp_path, dialog=dialog)
+    agrees = offer_agent(outcome, runner=settings, budget=Budget(), is_agreed=False, data=tmp_path, dialog=dialog)
     assert agrees != are_checks_proved
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from checking.detect.projects import SHOP
 from cli.in_process import Keyboard
-from postroom.checking.verify.recipes.project import FILE
+from postroom.checking.recipes.project import FILE
 from postroom.core.settings import Runner
 from postroom.unattended.onboarding.sharing import recipe_of
 from postroom.unattended.runners.configuration.gaps import find_gaps

@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.checks import Check
 from postroom.core.settings import Runner
 from postroom.unattended.onboarding.startup import find_browser_obstacle

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from checking.verify.cart import PYTEST, add_cart, add_test
+from checking.cart import PYTEST, add_cart, add_test
 from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.errors import Conflict

@@ -5,7 +5,7 @@ import sys
 import pytest
 
 from engines import on_sqlite
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.unattended.runners.supervision.inspection import is_explained
 from unattended.runners.repositories import files, sh
 from unattended.runners.rig import say

@@ -8,8 +8,8 @@ import sys
 import pytest
 
 from engines import on_sqlite
-from postroom.checking.verify.preview import camera
-from postroom.checking.verify.preview.model import Session, Shot
+from postroom.checking.preview import api as preview
+from postroom.checking.preview.model import Session, Shot
 from postroom.unattended.runners.active import verifying
 from processes import until
 from requirements import require
@@ -146,7 +146,7 @@ async def test_the_checked_files_are_those_that_a_save_takes(rig):
 
 async def test_a_report_and_screenshots_that_are_asked_for_at_once_each_get_their_answer(rig, monkeypatch):
     sessions = [Session([Shot("/cart", png=b"png", address="/cart")])]
-    monkeypatch.setattr(camera, "photograph", lambda *_: sessions.pop())
+    monkeypatch.setattr(preview, "photograph", lambda *_: sessions.pop())
     await rig.configure("hold", check="true", preview={"command": "make run", "port": 8000, "login": ["/enter"]})
     await rig.create()
     async with await rig.held() as agent:

@@ -8,7 +8,7 @@ import pytest
 
 from engines import on_sqlite
 from postroom.cli.service import warn_of_protected_clones
-from postroom.git import macos_privacy
+from postroom.core import macos_privacy
 
 
 @pytest.fixture(autouse=True)

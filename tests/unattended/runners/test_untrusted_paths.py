@@ -11,9 +11,9 @@ import pytest
 from patience import PATIENCE_S
 from postroom.checking.detect.candidates.folder import Folder
 from postroom.checking.detect.ci import roles
-from postroom.checking.verify import mutation
-from postroom.checking.verify.testing import reports
-from postroom.checking.verify.testing.model import BadReport
+from postroom.checking.evidence import mutation
+from postroom.checking.testing import reports
+from postroom.checking.testing.model import BadReport
 from postroom.git import copies
 from postroom.git.files import delete
 from postroom.git.gitdir import GitDirectory

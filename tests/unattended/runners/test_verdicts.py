@@ -2,7 +2,7 @@
 
 import pytest
 
-from checking.verify.cart import FIX, PYTEST, add_cart, add_test, checks_with
+from checking.cart import FIX, PYTEST, add_cart, add_test, checks_with
 from engines import on_sqlite
 from postroom.unattended.issues.publishing import evidence
 from requirements import require

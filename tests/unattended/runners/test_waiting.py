@@ -2,10 +2,10 @@
 
 import pytest
 
-from checking.verify.cart import FIX, PYTEST, add_cart, add_test
+from checking.cart import FIX, PYTEST, add_cart, add_test
 from engines import on_sqlite
-from postroom.checking.verify import results
-from postroom.checking.verify.environment import base_cache
+from postroom.checking.execution import results
+from postroom.checking.workspaces import base_cache
 from postroom.unattended.runners.model import StartDecision
 from requirements import require
 from unattended.runners.repositories import sh

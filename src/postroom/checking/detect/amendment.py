@@ -10,8 +10,8 @@ from postroom.checking.detect.ci.roles import examine
 from postroom.checking.detect.ci_history import CiCheck
 from postroom.checking.detect.parts import folder_of, overlap
 from postroom.checking.detect.versions import satisfies
-from postroom.checking.verify.recipes.recipe import Recipe, reason_to_leave_out
-from postroom.checking.verify.testing.commands import without_report
+from postroom.checking.recipes.recipe import Recipe, reason_to_leave_out
+from postroom.checking.testing.commands import without_report
 from postroom.core.checks import MAX_CHECKS, REPORT, Check, port_of
 
 _VERSION = re.compile(r"\d{1,3}(\.\d{1,3}){0,2}")

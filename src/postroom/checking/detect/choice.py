@@ -9,7 +9,7 @@ from postroom.checking.detect import remedies
 from postroom.checking.detect.model import PartResult
 from postroom.checking.detect.proof.prover import is_about
 from postroom.checking.detect.proposals import Options
-from postroom.checking.verify.recipes.recipe import setup_of
+from postroom.checking.recipes.recipe import setup_of
 from postroom.core.checks import Check
 
 MAX_CANDIDATES = 8

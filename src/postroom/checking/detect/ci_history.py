@@ -17,10 +17,10 @@ from postroom.checking.detect.ci.roles import Purpose
 from postroom.checking.detect.ci.steps import provisions
 from postroom.checking.detect.commit_folder import open_commit
 from postroom.checking.detect.proof.ci_steps import checks_changes
-from postroom.checking.verify.ci_record import CI_PATHS
-from postroom.checking.verify.results import digest
+from postroom.checking.recipes.ci_record import CI_PATHS
 from postroom.core.checks import Check
 from postroom.core.files import decode, normalize_newlines
+from postroom.core.fingerprint import digest
 from postroom.git.listings import Listings
 from postroom.git.repository import Git, GitError
 

@@ -7,7 +7,7 @@ from os.path import devnull, relpath
 from pathlib import Path, PurePosixPath
 
 from postroom.checking.detect.candidates.folder import Folder
-from postroom.checking.verify.inventory import parents
+from postroom.checking.inventory import parents
 from postroom.git import objects
 from postroom.git.listings import TreeEntry
 from postroom.git.repository import Git

@@ -7,7 +7,7 @@ from postroom.checking.detect import ci_history
 from postroom.checking.detect.amendment import Amendment
 from postroom.checking.detect.model import TrialOutcome
 from postroom.checking.detect.steps import TrialSteps
-from postroom.checking.verify.ci_record import CI_PATHS, CiProof, CiProofs, read_ids
+from postroom.checking.recipes.ci_record import CI_PATHS, CiProof, CiProofs, read_ids
 
 
 def compare_with_ci(steps: TrialSteps, outcome: TrialOutcome) -> TrialOutcome:

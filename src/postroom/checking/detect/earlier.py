@@ -7,7 +7,7 @@ from postroom.checking.detect.memory import RecipeMemory
 from postroom.checking.detect.model import TrialOutcome
 from postroom.checking.detect.proof.prover import Prover
 from postroom.checking.detect.steps import TrialSteps
-from postroom.checking.verify.recipes.project_file import render
+from postroom.checking.recipes.project_file import render_project_file
 
 
 def prove_agent_recipes(prover: Prover) -> TrialOutcome | None:
@@ -19,7 +19,7 @@ def prove_agent_recipes(prover: Prover) -> TrialOutcome | None:
     caveats = steps.journal.caveats
     learned = _read_learned(steps)
     if not recipes and learned and steps.request.search == "files":
-        recipes = [render(learned.settings)]
+        recipes = [render_project_file(learned.settings)]
         caveats = learned.caveats
     outcomes = []
     for recipe in recipes:

@@ -14,7 +14,7 @@ from postroom.checking.detect.proof.base import describe_failure, has_stopped_at
 from postroom.checking.detect.proof.prover import Prover
 from postroom.checking.detect.proposals import CheckProposer
 from postroom.checking.detect.remedies import as_sentence, describe_missing, find_error, find_failed_download
-from postroom.checking.verify.recipes.recipe import Recipe, setup_of
+from postroom.checking.recipes.recipe import Recipe, setup_of
 from postroom.core.checks import MAX_CHECKS, Check
 
 MAX_SHOWN_COMMAND = 120

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, fields
 from pathlib import Path
 from typing import Self, TypedDict
 
-from postroom.checking.verify.results import digest
 from postroom.core.files import write_atomically
+from postroom.core.fingerprint import digest
 from postroom.git.repository import Repository
 from postroom.sandbox.config import SandboxConfig
 

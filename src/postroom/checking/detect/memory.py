@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from postroom.checking.detect.journal import recipes_folder
 from postroom.checking.detect.model import TrialOutcome
-from postroom.checking.verify.results import KEEP_FAILURE_S, KEEP_PASS_S
+from postroom.checking.execution.results import KEEP_FAILURE_S, KEEP_PASS_S
 from postroom.core.files import warn_on_error, write_atomically
 from postroom.sandbox.config import SandboxConfig
 

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, Self, get_args
 
-from postroom.checking.verify.recipes.recipe import Origin, Recipe
+from postroom.checking.recipes.recipe import Origin, Recipe
 from postroom.core.files import warn_on_error
 from postroom.sandbox.config import SandboxConfig
 

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from postroom.checking.verify.ci_record import CI_PATHS, OTHER_CI_PATHS
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.ci_record import CI_PATHS, OTHER_CI_PATHS
+from postroom.checking.recipes.recipe import Recipe
 from postroom.git.repository import Git
 
 

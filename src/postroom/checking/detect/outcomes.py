@@ -8,9 +8,9 @@ from postroom.checking.detect.proof import ci_steps
 from postroom.checking.detect.proof.base import recipe_of
 from postroom.checking.detect.proof.prover import Proof, Prover
 from postroom.checking.detect.remedies import find_remedy
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import with_findings
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.recipes.resolution import with_findings
 from postroom.core.checks import Check
 
 

@@ -7,10 +7,10 @@ from posixpath import dirname, join, splitext
 from typing import NamedTuple
 
 from postroom.checking.detect import candidates
-from postroom.checking.detect.candidates import node
+from postroom.checking.detect.candidates import find_candidates, node
 from postroom.checking.detect.candidates.folder import Folder
 from postroom.checking.detect.ci.roles import examine
-from postroom.checking.verify import mutation
+from postroom.checking.evidence import mutation
 
 FEW_FILES = 5
 """With fewer source files and no tests, a folder beside others is not worth a verdict."""
@@ -130,7 +130,7 @@ def _includes(root: Folder, outer: Location, inner: Location, tested: Collection
 
 def _has_tests(root: Folder, location: Location) -> bool:
     folder = folder_of(root, location.directory)
-    guesses = candidates.find(folder.path, root=root.path, languages=[location.language])
+    guesses = find_candidates(folder.path, root=root.path, languages=[location.language])
     return any(examine(guess.check, folder).role not in ("lint", "browser") for guess in guesses)
 
 

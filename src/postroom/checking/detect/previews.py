@@ -9,8 +9,8 @@ from postroom.checking.detect.candidates.folder import Folder, table
 from postroom.checking.detect.parts import ProjectPart, folder_of
 from postroom.checking.detect.remedies import find_error
 from postroom.checking.detect.steps import TrialSteps
-from postroom.checking.verify.preview.camera import find_obstacle, photograph
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.preview.camera import find_obstacle, photograph
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.preview import Preview
 
 FORMAT = """\

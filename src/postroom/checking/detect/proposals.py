@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from postroom.checking.detect import candidates, versions
-from postroom.checking.detect.candidates import node
+from postroom.checking.detect.candidates import find_candidates, node
 from postroom.checking.detect.candidates.folder import Folder
 from postroom.checking.detect.ci import checks, services
 from postroom.checking.detect.ci.commands import Command, ResolvedJob
@@ -14,8 +14,8 @@ from postroom.checking.detect.ci.model import Notes, Unusable
 from postroom.checking.detect.ci.roles import examine
 from postroom.checking.detect.parts import Location, ProjectPart, find_enclosing, folder_of, is_within
 from postroom.checking.detect.toolbox import Toolbox
-from postroom.checking.verify.recipes.recipe import Recipe, is_test
-from postroom.checking.verify.testing import scripts
+from postroom.checking.recipes.recipe import Recipe, is_test
+from postroom.checking.testing import scripts
 from postroom.core.checks import TOOLS, Check
 
 _SECONDARY_JOB = re.compile(
@@ -251,7 +251,7 @@ class CheckProposer:
                 return False
             return not purpose.languages or not purpose.languages.isdisjoint(languages)
 
-        guesses = candidates.find(
+        guesses = find_candidates(
             folder.path, root=self.root.path, is_installed=folder.is_installed, languages=languages
         )
         if not is_alone:

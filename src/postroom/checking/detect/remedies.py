@@ -5,8 +5,8 @@ import subprocess
 from collections.abc import Sequence
 
 from postroom.checking.detect.model import PartResult
-from postroom.checking.verify.causes import find_cause
 from postroom.core.files import warn_on_error
+from postroom.sandbox.causes import find_cause
 
 QUERY_TIMEOUT_S = 10
 _NO_COMMAND = re.compile(

@@ -18,8 +18,8 @@ from postroom.checking.detect.proof.prover import Proof, Prover
 from postroom.checking.detect.proposals import CheckProposer, Options, Proposal
 from postroom.checking.detect.steps import TrialSteps
 from postroom.checking.detect.survey import Survey
-from postroom.checking.verify.recipes.recipe import Origin, Recipe, essence_of
-from postroom.checking.verify.recipes.recipe_sources import with_findings
+from postroom.checking.recipes.recipe import Origin, Recipe, essence_of
+from postroom.checking.recipes.resolution import with_findings
 from postroom.core.checks import Check
 
 MAX_PARTS = 12

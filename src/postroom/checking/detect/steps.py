@@ -12,17 +12,18 @@ from postroom.checking.detect.journal import Journal
 from postroom.checking.detect.model import TrialOutcome, TrialRequest
 from postroom.checking.detect.toolbox import Toolbox
 from postroom.checking.detect.workspace import TrialWorkspace
-from postroom.checking.verify import mutation
-from postroom.checking.verify.environment.check_workspace import HOME
-from postroom.checking.verify.environment.conditions import conditions_of
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.model import CheckResult
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import RUNNER_DEFAULTS, resolve_recipe
-from postroom.checking.verify.results import Results, digest
+from postroom.checking.evidence import mutation
+from postroom.checking.execution.results import Results
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.model import CheckResult
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.recipes.resolution import RUNNER_DEFAULTS, resolve_recipe
+from postroom.checking.workspaces.check_workspace import HOME
+from postroom.checking.workspaces.conditions import conditions_of
 from postroom.core.caller import TRIAL_RUN
 from postroom.core.checks import Check
+from postroom.core.fingerprint import digest
 from postroom.core.redaction import Redactor
 from postroom.core.text import plain
 from postroom.git import partial, remotes

@@ -11,9 +11,9 @@ from postroom.checking.detect.ci.commands import ResolvedJob
 from postroom.checking.detect.ci.model import Notes
 from postroom.checking.detect.parts import ProjectPart, find_parts, is_within
 from postroom.checking.detect.steps import TrialSteps
-from postroom.checking.verify.ci_record import OTHER_CI_PATHS
-from postroom.checking.verify.evidence.declarations import declares_tests, is_source
-from postroom.checking.verify.recipes.recipe import Recipe, is_test
+from postroom.checking.evidence.declarations import declares_tests, is_source
+from postroom.checking.recipes.ci_record import OTHER_CI_PATHS
+from postroom.checking.recipes.recipe import Recipe, is_test
 from postroom.git import objects
 from postroom.git.listings import Listings
 

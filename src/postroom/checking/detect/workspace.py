@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from postroom.checking.verify.environment.check_workspace import CheckWorkspace
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.workspaces.check_workspace import CheckWorkspace
 
 
 class TrialWorkspace(CheckWorkspace):

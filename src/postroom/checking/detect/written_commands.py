@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from postroom.checking.detect.proof.base import has_failed, tally_of
 from postroom.checking.detect.proof.prover import Prover
-from postroom.checking.verify.model import CheckResult
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.model import CheckResult
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.checks import Check
 
 

@@ -1,1 +1,1 @@
-"""The copy of a user's clone in which local checks run, with its own port and database. Begin at `copy.py`."""
+"""The copy of a user's clone in which `verify --local` and the checkers run the tests. Begin at `copy.py`."""

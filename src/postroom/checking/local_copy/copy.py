@@ -5,33 +5,34 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.checking.local_copy import refusals
-from postroom.checking.local_copy.confinement import Confinement, Surroundings
-from postroom.checking.local_copy.databases.copies import CheckDatabases, Ledger
+from postroom.checking.execution.history import History
+from postroom.checking.execution.results import Results
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.local_copy.copied_workspace import CopiedWorkspace
 from postroom.checking.local_copy.environment import describe_clone, describe_shared
-from postroom.checking.local_copy.settings import read_secret_files
-from postroom.checking.local_copy.templates import Templates, choose_name
 from postroom.checking.local_copy.variables import CARGO_BUILDS, find_redirected_installs, variables_for_copy
-from postroom.checking.transcript import Transcript
-from postroom.checking.verify.environment.copied_workspace import CopiedWorkspace
-from postroom.checking.verify.environment.installed import list_installed
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.history import History
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.results import Results, digest
-from postroom.checking.verify.watching.servers import OtherServers
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.watching.servers import OtherServers
 from postroom.core.checks import Check
 from postroom.core.dotenv import is_settings_file
+from postroom.core.fingerprint import digest
 from postroom.core.redaction import Redactor, find_in_command
 from postroom.core.repository import repository_name
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.limits import some_of
 from postroom.git.repository import Repository
 from postroom.git.submodule_mismatches import find_mismatches
+from postroom.provisioning import refusals
+from postroom.provisioning.confinement import Confinement, Surroundings
+from postroom.provisioning.databases.copies import CheckDatabases, Ledger
+from postroom.provisioning.installed import list_installed
+from postroom.provisioning.settings import read_secret_files
+from postroom.provisioning.templates import Templates, choose_name
 from postroom.sandbox.allowances import Allowances
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.progress import Progress
 from postroom.sandbox.shell import Shell
+from postroom.sandbox.transcript import Transcript
 
 
 class LocalCopy:

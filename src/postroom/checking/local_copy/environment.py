@@ -5,11 +5,11 @@ from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.checking.verify.environment.copied_workspace import CopiedWorkspace
-from postroom.checking.verify.environment.installed import Installed
-from postroom.checking.verify.results import digest
+from postroom.checking.local_copy.copied_workspace import CopiedWorkspace
 from postroom.core.dotenv import is_settings_file
+from postroom.core.fingerprint import digest
 from postroom.git.generated import is_environment
+from postroom.provisioning.installed import Installed
 from postroom.sandbox import own_code, toolchain
 
 _OF_ONE_PANE = re.compile(r"^(_|(OLD)?PWD|SHLVL|COLUMNS|LINES)$|^(POSTROOM|TMUX|SSH)|SESSION|WINDOW|PANE|TERM|TTY|_PID")

@@ -6,12 +6,13 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 
-from postroom.checking.verify.execution.executor import FULL_DISK
-from postroom.checking.verify.outcome import CannotCheck
-from postroom.checking.verify.results import digest
+from postroom.checking.local_copy import expiry
+from postroom.checking.outcome import CannotCheck
 from postroom.core.check_requests import CheckProgress
+from postroom.core.files import FULL_DISK
+from postroom.core.fingerprint import digest
 from postroom.core.repository import repository_name
-from postroom.git import local_copies, places
+from postroom.git import places
 from postroom.git.files import Busy, locked, take_turn
 
 _LOCKS = ".locks"
@@ -33,10 +34,10 @@ def lock_local_folder(data: Path, clone: Path, *, while_waiting: OnProgress) -> 
         except OSError as error:
             if not any(message in str(error) for message in FULL_DISK):
                 raise
-            local_copies.empty(folder)
+            expiry.empty(folder)
             hint = "free some space there, or move large ignored files out of the clone"
             raise CannotCheck(f"the disk is full, so the copy in {folder} was removed", hint=hint) from None
-    local_copies.expire(data)
+    expiry.expire(data)
 
 
 @contextmanager
@@ -76,7 +77,7 @@ def take_turn_to_test(
 
 def list_local_folders(data: Path, clone: Path) -> list[Path]:
     """Return the folders in which the checks of a clone or worktree have left something."""
-    folders = [_folder_of(root, clone) for root in local_copies.list_roots(data)]
+    folders = [_folder_of(root, clone) for root in expiry.list_roots(data)]
     return [folder for folder in folders if any(folder.glob("*"))]
 
 
@@ -101,16 +102,16 @@ def _read_note(lock: Path) -> CheckProgress:
 def _choose_root(data: Path, clone: Path) -> Path:
     """An agent's sandbox lets it write only to its workspace and to the temporary folder."""
     with suppress(OSError):
-        root = places.choose(data, "checks").resolve() / local_copies.FOLDER
+        root = places.choose(data, "checks").resolve() / expiry.FOLDER
         if not root.is_relative_to(clone):
             data.mkdir(0o700, parents=True, exist_ok=True)
             root.mkdir(0o700, parents=True, exist_ok=True)
             tempfile.TemporaryFile(dir=root).close()
             return root
-    root = local_copies.temporary_root()
+    root = expiry.temporary_root()
     if root.is_relative_to(clone):
         raise CannotCheck(f"there is no writable folder outside {clone}", hint="set TMPDIR to one")
     root.mkdir(0o700, exist_ok=True)
-    if not local_copies.is_private(root):
+    if not expiry.is_private(root):
         raise CannotCheck(f"{root} is not your own private folder", hint="remove it, or set TMPDIR")
     return root

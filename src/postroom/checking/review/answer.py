@@ -9,6 +9,11 @@ from dataclasses import dataclass
 from postroom.core.markdown import fenced, to_json
 from postroom.core.text import clean
 
+ANSWER_FORM = """\
+{"summary": "What you examined, without repeating the remarks", "remarks": [{"path": "src/cart.py", "line": 12, \
+"text": "What goes wrong, in one or two sentences", "test": "tests/test_cents.py"}]}
+Texts are Markdown. All paths start at the repository's root."""
+"""It must not begin a line, since that is how custom programs find a task's payload."""
 _NOT_OF_THE_REVIEW = ("branch", "session", "title")
 _START = re.compile(r'\{\s*"(summary|remarks)"\s*:')
 _NOTHING = "NO REMARKS"

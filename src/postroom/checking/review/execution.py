@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
+from postroom.checking.evidence.tally import Tally, Test
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.model import CheckResult, Instrument
 from postroom.checking.review.intake import ReviewTest
-from postroom.checking.verify.environment.check_workspace import CheckWorkspace
-from postroom.checking.verify.evidence.tally import Tally, Test
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.model import CheckResult, Instrument
-from postroom.checking.verify.testing.model import SuiteReport
+from postroom.checking.testing.model import SuiteReport
+from postroom.checking.workspaces.check_workspace import CheckWorkspace
 from postroom.git.edits import commit_with
 from postroom.git.repository import Git
 

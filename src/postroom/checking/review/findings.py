@@ -3,18 +3,18 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from postroom.checking.evidence.declarations import find_tests
+from postroom.checking.findings import MAX_PATHS, Finding, Kind
 from postroom.checking.review.intake import ReviewTest
 from postroom.checking.review.opinions import shorten
 from postroom.checking.review.reproduction import Outcome, Reproducer
-from postroom.checking.verify.evidence.declarations import find_tests
-from postroom.checking.verify.evidence.model import MAX_PATHS, Finding, Kind
 
 CONFIRMED: dict[str, Kind] = {"reproduced": "review_reproduced", "example": "review_example"}
 _PASSES_IN_CHECK = Outcome("passes", "it passes in the change's checks")
 _CANNOT_RUN = Outcome("unconfirmed", "it cannot run")
 
 
-def of_failure(reason: str) -> Finding:
+def failed_review(reason: str) -> Finding:
     return Finding("review_unobserved", reason=shorten(" ".join(reason.split()), 300))
 
 
@@ -38,7 +38,7 @@ def test_of(finding: Finding) -> ReviewTest:
     return ReviewTest(finding.test_file, finding.test_source)
 
 
-def repeat(findings: Sequence[Finding], reproducer: Reproducer) -> list[Finding]:
+def recheck_findings(findings: Sequence[Finding], reproducer: Reproducer) -> list[Finding]:
     """Return the findings about an earlier version of a change as they stand now. Their failing tests run again."""
     findings = [replace(finding, is_earlier=True, line=0) for finding in findings]
     tests = [test_of(finding) for finding in findings if finding.test_source]
@@ -52,7 +52,7 @@ def repeat(findings: Sequence[Finding], reproducer: Reproducer) -> list[Finding]
     try:
         outcomes.update(zip(unknown, reproducer.judge(unknown), strict=True))
     except OSError as error:
-        current.append(of_failure(reproducer.verifier.sanitize(f"its earlier tests cannot run: {error}")))
+        current.append(failed_review(reproducer.verifier.sanitize(f"its earlier tests cannot run: {error}")))
         outcomes.update(dict.fromkeys(unknown, _CANNOT_RUN))
     for finding in findings:
         if finding.test_source:

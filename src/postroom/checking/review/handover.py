@@ -4,17 +4,17 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.finding_kinds import SHOWN_REMARK
+from postroom.checking.findings import Finding
 from postroom.checking.review.execution import FileResult, Side, commit_test, open_side
 from postroom.checking.review.findings import test_of
 from postroom.checking.review.intake import ReviewTest
 from postroom.checking.review.opinions import shorten
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.evidence.wording import SHOWN_REMARK
-from postroom.checking.verify.execution.verifier import Verifier
 from postroom.core.markdown import fenced, quoted
 from postroom.git.listings import Listings
 
-ADVICE = (
+HOW_TO_ANSWER = (
     "Postroom adds each of these tests that your work makes pass. To run one yourself, write it to its path. If the "
     "new behavior is intended, leave the test out, and say why in one line of your result: `TEST-FILE: REASON`."
 )

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Mapping
 from fnmatch import translate
 
-from postroom.checking.verify.inventory import parents
+from postroom.checking.inventory import parents
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.listings import Listings, TreeEntry
 from postroom.git.objects import read_blobs

@@ -4,9 +4,9 @@ import posixpath
 from collections.abc import Collection
 from typing import NamedTuple
 
-from postroom.checking.verify.evidence.declarations import is_source
-from postroom.checking.verify.inventory import parents
-from postroom.checking.verify.recipes.recipe import Recipe, is_test
+from postroom.checking.evidence.declarations import is_source
+from postroom.checking.inventory import parents
+from postroom.checking.recipes.recipe import Recipe, is_test
 from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.shell import Shell
 

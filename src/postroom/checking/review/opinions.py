@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
+from postroom.checking.findings import Finding
 from postroom.checking.review.answer import Remark
-from postroom.checking.verify.evidence.model import Finding
 
 MAX_REMARK = 10_000
 MAX_OPINIONS = 10

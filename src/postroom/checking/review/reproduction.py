@@ -5,19 +5,19 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Literal
 
+from postroom.checking.change.check import CheckedChange
+from postroom.checking.coverage.escapes import COPY
+from postroom.checking.coverage.languages import language_of
+from postroom.checking.coverage.measuring import instrument_for
+from postroom.checking.evidence import mutation
+from postroom.checking.execution.hangs import hang_limit_s
+from postroom.checking.execution.runs import Tree
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.inventory import parents
+from postroom.checking.model import CheckResult, Instrument, Measurement
+from postroom.checking.recipes.recipe import covers, is_test
 from postroom.checking.review.execution import FileResult, Side, open_side
 from postroom.checking.review.intake import ReviewTest
-from postroom.checking.verify import mutation
-from postroom.checking.verify.change_check import CheckedChange
-from postroom.checking.verify.coverage.escapes import COPY
-from postroom.checking.verify.coverage.languages import language_of
-from postroom.checking.verify.coverage.measuring import instrument_for
-from postroom.checking.verify.execution.hangs import hang_limit_s
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.inventory import parents
-from postroom.checking.verify.model import CheckResult, Instrument, Measurement
-from postroom.checking.verify.recipes.recipe import covers, is_test
-from postroom.checking.verify.runs import Tree
 from postroom.core.checks import Check
 from postroom.git.edits import commit_edited
 from postroom.git.listings import Listings

@@ -7,13 +7,14 @@ from contextlib import closing
 from dataclasses import dataclass, replace
 
 from postroom.checking.detect.model import Budget
-from postroom.checking.review import findings, opinions, task
-from postroom.checking.review.answer import is_malformed, read_message
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.findings import Finding
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.review import opinions, task
+from postroom.checking.review.answer import ANSWER_FORM, is_malformed, read_message
+from postroom.checking.review.findings import failed_review
 from postroom.checking.review.reproduction import Reproducer
 from postroom.checking.review.session import Confirmation, ReviewSession
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.recipes.recipe import Recipe
 from postroom.core.caller import NO_TOKEN
 from postroom.programs import Program, program_for
 from postroom.programs.model import NO_USAGE, Usage
@@ -67,12 +68,12 @@ class Reviewer:
             rules = session.list_rules(may_write=not self._only_reads)
             assessment = reproducer.checked.judge()
             rules += [task.describe_suite(check, assessment.outcome_of(check.name)) for check in reproducer.suites]
-            rules.append(task.IN_LAST_MESSAGE.format(minutes=self.budget.minutes, form=task.FORM))
+            rules.append(task.IN_LAST_MESSAGE.format(minutes=self.budget.minutes, form=ANSWER_FORM))
             prompt = "\n".join([*rules, material]) + task.describe_earlier(session.earlier)
             try:
                 result = _conclude(self._ask(prompt, session, recipe), session)
             except (OSError, ValueError) as error:
-                return [*session.earlier, *session.salvage(), findings.of_failure(shell.sanitize(str(error)))]
+                return [*session.earlier, *session.salvage(), failed_review(shell.sanitize(str(error)))]
             if result.feedback and self._has_budget:
                 prompt = result.feedback if self._session else f"{prompt}\n{result.feedback}"
                 reproducer.verifier.shell.log.announce("the reviewer gets one more turn")
@@ -125,7 +126,7 @@ class Reviewer:
 
 def _conclude(message: str, session: ReviewSession) -> Confirmation:
     if is_malformed(message):
-        return Confirmation([findings.of_failure("its answer is not valid JSON")], task.MALFORMED)
+        return Confirmation([failed_review("its answer is not valid JSON")], task.MALFORMED)
     answer = read_message(message)
     if not answer:
         return Confirmation([opinions.of_text(message)], "")

@@ -13,11 +13,12 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.checking.findings import Finding
 from postroom.checking.review import findings, instructions, opinions, task
 from postroom.checking.review.answer import Remark
+from postroom.checking.review.findings import failed_review, recheck_findings
 from postroom.checking.review.intake import Refused, ReviewTest, take_test
 from postroom.checking.review.reproduction import Outcome, Reproducer
-from postroom.checking.verify.evidence.model import Finding
 from postroom.core.markdown import fenced
 from postroom.core.scratch import ScratchFolder
 from postroom.git.listings import Listings
@@ -73,7 +74,7 @@ class ReviewSession:
         self._replaced = instructions.restore(
             shell, reproducer.verifier.git, base=change.base.commit, commit=change.commit
         )
-        self.earlier = findings.repeat(earlier, reproducer)
+        self.earlier = recheck_findings(earlier, reproducer)
         self.shell = shell
         """For the reviewer's turns."""
         self._folder = ScratchFolder("review")
@@ -118,7 +119,7 @@ class ReviewSession:
         try:
             results = self._try([remark.test for remark in remarks], self._reproducer.judge)
         except OSError as error:
-            failure = findings.of_failure(verifier.sanitize(f"its tests cannot run: {error}"))
+            failure = failed_review(verifier.sanitize(f"its tests cannot run: {error}"))
             return Confirmation([failure, *opinions.of_opinions(remarks)], "")
         known = [findings.test_of(finding) for finding in self.earlier]
         confirmed = []

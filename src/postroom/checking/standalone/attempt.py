@@ -2,19 +2,19 @@
 
 from dataclasses import dataclass, field, replace
 
+from postroom.checking.change.check import CheckedChange
+from postroom.checking.change.report import ChangeReport
 from postroom.checking.detect.model import PartResult, TrialOutcome
 from postroom.checking.detect.remedies import as_sentence, describe_missing, find_error
-from postroom.checking.verify.change_check import CheckedChange
-from postroom.checking.verify.environment.check_workspace import CheckWorkspace
-from postroom.checking.verify.evidence.comparison import TreeResult
-from postroom.checking.verify.evidence.declarations import is_source
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.evidence.tally import Tally
-from postroom.checking.verify.execution.hidden_failures import reveal
-from postroom.checking.verify.model import CheckResult
-from postroom.checking.verify.recipes.recipe import is_test
-from postroom.checking.verify.reporting.report import ChangeReport
-from postroom.checking.verify.testing.commands import without_report
+from postroom.checking.evidence.comparison import TreeResult
+from postroom.checking.evidence.declarations import is_source
+from postroom.checking.evidence.tally import Tally
+from postroom.checking.execution.hidden_failures import reveal
+from postroom.checking.findings import Finding
+from postroom.checking.model import CheckResult
+from postroom.checking.recipes.recipe import is_test
+from postroom.checking.testing.commands import without_report
+from postroom.checking.workspaces.check_workspace import CheckWorkspace
 from postroom.core.dialog import Dialog
 
 
@@ -26,7 +26,7 @@ class Attempt:
     report: ChangeReport
     problems: list[PartResult] = field(default_factory=list)
     """Why the recipe's tests do not work on the base."""
-    blindness: str = ""
+    why_insensitive: str = ""
     """Why the report's pass means nothing, as a clause."""
     is_in_doubt: bool = False
     """Whether a guessed recipe exits with 0 and gives no verdict, so that another guess may do better."""
@@ -68,7 +68,7 @@ def assess(checked: CheckedChange, outcome: TrialOutcome, *, is_guessed: bool, d
     report = assessment.report()
     if not is_guessed or problems:
         return Attempt(checked, report, problems)
-    return Attempt(checked, report, blindness=assessment.blindness, is_in_doubt=assessment.shows_nothing)
+    return Attempt(checked, report, why_insensitive=assessment.why_insensitive, is_in_doubt=assessment.shows_nothing)
 
 
 def _sort_out_failures(

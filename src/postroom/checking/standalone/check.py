@@ -7,24 +7,23 @@ from dataclasses import dataclass, field, replace
 from functools import cache, cached_property
 from pathlib import Path
 
+from postroom.checking.change.check import CheckedChange
+from postroom.checking.change.report import ChangeReport
+from postroom.checking.change.verification import lock_workspace, open_change
 from postroom.checking.configuration import Configuration
 from postroom.checking.detect.journal import recipes_folder
 from postroom.checking.detect.model import TrialOutcome
 from postroom.checking.detect.omissions import with_omissions
+from postroom.checking.outcome import CannotCheck, Cause, Outcome
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.recipes.resolution import resolve_recipe
 from postroom.checking.standalone.attempt import Attempt, assess, has_edited_tests, show_results
 from postroom.checking.standalone.model import Revisions, VerifyOptions
 from postroom.checking.standalone.recipes import RecipeChooser
 from postroom.checking.standalone.revisions import find_revisions
 from postroom.checking.standalone.timing import StepTimer
-from postroom.checking.transcript import Transcript
-from postroom.checking.verify.api import lock_workspace, open_change
-from postroom.checking.verify.change_check import CheckedChange
-from postroom.checking.verify.outcome import CannotCheck, Cause, Outcome
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import resolve_recipe
-from postroom.checking.verify.reporting.report import ChangeReport
-from postroom.checking.verify.testing.commands import one_line
+from postroom.checking.testing.commands import one_line
 from postroom.core.dialog import Dialog
 from postroom.errors import Invalid
 from postroom.git.files import size, take_turn
@@ -34,6 +33,7 @@ from postroom.sandbox import bubblewrap, quarantine
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.progress import Progress
 from postroom.sandbox.registries import consent
+from postroom.sandbox.transcript import Transcript
 
 _FOR_BLIND_CHECK = (
     "add a test that calls the changed code, or give --check a command that runs the tests on this checkout's code, "
@@ -198,8 +198,8 @@ class BranchCheck:
             and chooser.find_better(attempt.problems)
         ):
             return None
-        if attempt.blindness:
-            raise CannotCheck(attempt.blindness, hint=_FOR_BLIND_CHECK)
+        if attempt.why_insensitive:
+            raise CannotCheck(attempt.why_insensitive, hint=_FOR_BLIND_CHECK)
         return attempt
 
     def _open_change(self, revisions: Revisions, outcome: TrialOutcome) -> AbstractContextManager[CheckedChange]:

@@ -3,11 +3,11 @@
 from collections.abc import Collection
 from dataclasses import replace
 
+from postroom.checking.change.check import CheckedChange
 from postroom.checking.detect.model import PartResult
 from postroom.checking.detect.omissions import with_omissions
 from postroom.checking.detect.proof.base import describe_failure, has_failed, has_stopped_at_linter, tally_of
-from postroom.checking.verify.causes import find_cause
-from postroom.checking.verify.change_check import CheckedChange
+from postroom.sandbox.causes import find_cause
 from postroom.sandbox.isolation import Contacts
 
 

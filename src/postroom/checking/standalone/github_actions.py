@@ -4,8 +4,8 @@ import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.reporting.report import ChangeReport
+from postroom.checking.change.report import ChangeReport
+from postroom.checking.findings import Finding
 
 MAX_ANNOTATIONS = 10
 """GitHub drops a step's further annotations of the same level."""
@@ -22,7 +22,7 @@ def plain_log() -> Iterator[None]:
     print(f"::{token}::", flush=True)
 
 
-def publish(report: ChangeReport) -> None:
+def publish_to_actions(report: ChangeReport) -> None:
     for annotation in annotations(report):
         print(annotation)
     if path := os.environ.get("GITHUB_STEP_SUMMARY"):

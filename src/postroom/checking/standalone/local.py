@@ -8,30 +8,30 @@ from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
+from postroom.checking.change.check import ChangeToCheck, check_change
+from postroom.checking.change.report import ChangeReport
 from postroom.checking.configuration import Configuration
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.findings import Finding
 from postroom.checking.local_copy.copy import LocalCopy
 from postroom.checking.local_copy.folder import lock_local_folder, take_turn_to_test
-from postroom.checking.local_copy.sharing import CANNOT_SEE, is_kept_apart, refuse_unsafe_prepare
-from postroom.checking.local_copy.templates import parse_templates
+from postroom.checking.outcome import CannotCheck
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.recipes.resolution import RUNNER_DEFAULTS, resolve_recipe
 from postroom.checking.standalone.attempt import show_results
 from postroom.checking.standalone.local_recipe import choose_recipe
 from postroom.checking.standalone.model import Revisions, VerifyOptions
 from postroom.checking.standalone.revisions import find_revisions
 from postroom.checking.standalone.timing import StepTimer
-from postroom.checking.verify.change_check import ChangeToCheck, check_change
-from postroom.checking.verify.environment.installed import Installed
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.outcome import CannotCheck
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import RUNNER_DEFAULTS, resolve_recipe
-from postroom.checking.verify.reporting.report import ChangeReport
-from postroom.checking.verify.testing.commands import one_line
+from postroom.checking.testing.commands import one_line
 from postroom.core.dialog import Dialog
 from postroom.git.borrowing import borrow
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository
+from postroom.provisioning.installed import Installed
+from postroom.provisioning.sharing import CANNOT_SEE, is_kept_apart, refuse_unsafe_prepare
+from postroom.provisioning.templates import parse_templates
 from postroom.sandbox.isolation import activate
 
 _RUNTIMES = {".py": "python3", ".js": "node", ".ts": "node", ".tsx": "node", ".go": "go", ".rs": "cargo"}
@@ -142,6 +142,6 @@ class LocalCheck:
             if copy.installed.left_out:
                 self.dialog.warn(f"the copy lacks {', '.join(dict.fromkeys(copy.installed.left_out))}")
         assessment = checked.examine()
-        if assessment.blindness:
-            raise CannotCheck(assessment.blindness, hint=_FOR_OTHER_CODE)
+        if assessment.why_insensitive:
+            raise CannotCheck(assessment.why_insensitive, hint=_FOR_OTHER_CODE)
         return assessment.report()

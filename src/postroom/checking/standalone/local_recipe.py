@@ -8,10 +8,10 @@ from dataclasses import replace
 from functools import cache, partial
 from pathlib import Path
 
-from postroom.checking.verify.inventory import parents
-from postroom.checking.verify.outcome import CannotCheck
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.inventory import parents
+from postroom.checking.outcome import CannotCheck
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.checks import Check
 from postroom.core.dialog import Dialog
 from postroom.git.generated import is_environment
@@ -58,13 +58,14 @@ def _is_installed_alone(folder: Path) -> bool:
 
 def _find_plain_command(root: Path, directory: str) -> str:
     from postroom.checking.detect import candidates  # slow to load
+    from postroom.checking.detect.candidates import find_candidates  # few runs need it
 
     folder = root / directory
     if directory and not candidates.is_project(folder, root=root):
         return ""
     if environment := _find_tox_environment(folder):
         return shlex.join(["tox", "-e", environment])
-    for commands in candidates.find(folder, root=root):
+    for commands in find_candidates(folder, root=root):
         if not commands.check.startswith(_TASK_RUNNERS):
             command = commands.check.replace("uv run pytest", "python3 -m pytest")
             return _LAUNCHER.sub("python3 ", command)

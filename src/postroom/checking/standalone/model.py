@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from postroom.checking.review import DEFAULT_BUDGET_USD
-from postroom.checking.verify.evidence.model import Base
+from postroom.checking.findings import Base
+from postroom.core.money import REVIEW_BUDGET_USD
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -23,7 +23,7 @@ class VerifyOptions:
     install_tools: bool = False
     review: bool = False
     program: str | None = None
-    review_usd: float = DEFAULT_BUDGET_USD
+    review_usd: float = REVIEW_BUDGET_USD
     review_minutes: float = 20
     share_login: bool = False
     local: bool = False

@@ -8,9 +8,9 @@ from functools import cached_property
 from pathlib import Path
 
 from postroom.checking.configuration import Configuration
-from postroom.checking.verify.results import digest
 from postroom.core.caller import TRIAL_RUN
 from postroom.core.dialog import Dialog
+from postroom.core.fingerprint import digest
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.files import delete
 from postroom.programs import Program, program_for

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 from urllib.parse import urlsplit
 
+from postroom.checking.findings import Base
+from postroom.checking.outcome import CannotCheck
 from postroom.checking.standalone.model import Revisions
-from postroom.checking.verify.evidence.model import Base
-from postroom.checking.verify.outcome import CannotCheck
 from postroom.git import remotes
 from postroom.git.repository import FETCH_TIMEOUT_S, Repository
 

@@ -5,26 +5,26 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
+from postroom.checking.change.check import CheckedChange
+from postroom.checking.change.verification import lock_workspace
 from postroom.checking.configuration import Configuration
 from postroom.checking.detect.memory import RecipeMemory, Remembered
 from postroom.checking.detect.model import Budget, Depth, PartResult, TrialOutcome, TrialRequest
 from postroom.checking.detect.remedies import describe_missing
-from postroom.checking.transcript import Transcript
-from postroom.checking.verify.api import lock_workspace
-from postroom.checking.verify.causes import end_with_cause
-from postroom.checking.verify.change_check import CheckedChange
-from postroom.checking.verify.ci_record import CiProofs, read_ids
-from postroom.checking.verify.evidence.model import Base
-from postroom.checking.verify.outcome import CannotCheck
-from postroom.checking.verify.recipes.project import FILE
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import overrides_of, with_findings
-from postroom.checking.verify.results import digest
+from postroom.checking.findings import Base
+from postroom.checking.outcome import CannotCheck
+from postroom.checking.recipes.ci_record import CiProofs, read_ids
+from postroom.checking.recipes.project import FILE
+from postroom.checking.recipes.recipe import Recipe
+from postroom.checking.recipes.resolution import overrides_of, with_findings
 from postroom.core.checks import Check
 from postroom.core.dialog import Dialog
+from postroom.core.fingerprint import digest
 from postroom.git.files import move_to_trash
 from postroom.git.repository import Repository
+from postroom.sandbox.causes import end_with_cause
 from postroom.sandbox.config import Environment, SandboxConfig
+from postroom.sandbox.transcript import Transcript
 
 SHOWN_LINES = 15
 
@@ -173,7 +173,7 @@ class RecipeChooser:
 
     def _detect(self, request: TrialRequest, failed: TrialOutcome | None, *, needs_empty_caches: bool) -> TrialOutcome:
         """Run a trial in the check workspace, so that the change finds it set up."""
-        from postroom.checking.detect.api import detect  # slow to load, and seldom needed
+        from postroom.checking.detect.detection import detect  # slow to load, and seldom needed
         from postroom.checking.detect.steps import TrialProgress
 
         def ask(commands: str) -> bool:

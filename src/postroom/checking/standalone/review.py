@@ -6,21 +6,22 @@ from dataclasses import replace
 from os.path import abspath
 from pathlib import Path, PurePath
 
+from postroom.checking.change.check import CheckedChange
+from postroom.checking.change.verification import lock_workspace
 from postroom.checking.configuration import Configuration
 from postroom.checking.detect.journal import recipes_folder
 from postroom.checking.detect.model import Budget
+from postroom.checking.findings import Finding
+from postroom.checking.outcome import CannotCheck
 from postroom.checking.review import findings, opinions, task
 from postroom.checking.review.execution import commit_test
+from postroom.checking.review.findings import failed_review
 from postroom.checking.review.reproduction import Reproducer
 from postroom.checking.review.reviewer import Reviewer, reviewing_program
 from postroom.checking.standalone.model import Revisions, VerifyOptions
 from postroom.checking.standalone.model_access import ModelAccess
-from postroom.checking.verify.api import lock_workspace
-from postroom.checking.verify.change_check import CheckedChange
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.outcome import CannotCheck
-from postroom.checking.verify.results import digest
 from postroom.core.dialog import Dialog
+from postroom.core.fingerprint import digest
 from postroom.git.patches import compare
 from postroom.git.repository import Repository
 from postroom.programs import KNOWN
@@ -67,13 +68,13 @@ class BranchReview:
 
     def run(self, checked: CheckedChange, revisions: Revisions) -> list[Finding]:
         if self._obstacle:
-            return [findings.of_failure(self._obstacle)]
+            return [failed_review(self._obstacle)]
         self._dialog.say(f"{self._name} is reviewing {revisions.name}:")
         try:
             with self._dialog.waiting("waiting for the reviewer"), lock_workspace(self._config, is_quarantined=True):
                 return self._review(checked, revisions)
         except OSError as error:
-            return [findings.of_failure(checked.verifier.sanitize(str(error)))]
+            return [failed_review(checked.verifier.sanitize(str(error)))]
         finally:
             cost = self._reviewer.usage.describe_cost()
             self._dialog.say(f"The review cost {cost}." if cost else "The review's cost is unknown.")

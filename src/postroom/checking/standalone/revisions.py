@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from postroom.checking.configuration import Configuration
+from postroom.checking.findings import Base
+from postroom.checking.outcome import CannotCheck
 from postroom.checking.standalone import pulls
 from postroom.checking.standalone.model import Revisions, VerifyOptions
-from postroom.checking.verify.evidence.model import Base
-from postroom.checking.verify.outcome import CannotCheck
 from postroom.core.dialog import Dialog
 from postroom.git.limits import some_of
 from postroom.git.merge_command import USUAL_BASES

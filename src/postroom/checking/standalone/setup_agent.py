@@ -5,12 +5,13 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from postroom.checking import agent_offer
 from postroom.checking.configuration import Configuration
 from postroom.checking.detect.agent_protocol import AgentTurn
 from postroom.checking.detect.model import Budget, TrialOutcome
-from postroom.checking.trial_agent import TrialAgent
-from postroom.checking.verify.recipes.project import FILE
+from postroom.checking.recipes.project import FILE
+from postroom.checking.setup_agent import offer
+from postroom.checking.setup_agent.offer import offer_agent
+from postroom.checking.setup_agent.trial_agent import TrialAgent
 from postroom.core.dialog import Dialog
 from postroom.core.settings import Runner
 from postroom.git.repository import GitError, Repository
@@ -48,12 +49,12 @@ class SetupAgent(TrialAgent):
                 "To give it one: postroom init"
             )
             return False
-        return agent_offer.offer(
+        return offer_agent(
             outcome, runner=self.runner, budget=Budget(), is_agreed=False, data=self.data, dialog=self.dialog
         )
 
     def show_proposal(self, outcome: TrialOutcome) -> None:
-        agent_offer.show_proposal(outcome, self.dialog)
+        offer.show_proposal(outcome, self.dialog)
         if outcome.is_from_agent:
             self.dialog.say(
                 f"Postroom remembers these settings until your CI changes. To share them, save them as {FILE}, "

@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
+from postroom.checking.change.assessment import Assessment
+from postroom.checking.change.check import ChangeToCheck, CheckedChange, check_change
+from postroom.checking.evidence.catalog import Catalog
+from postroom.checking.findings import Finding
+from postroom.checking.outcome import Cause, Outcome
+from postroom.checking.steps.lost_work.work import Loss
 from postroom.checking.steps.step import Step
-from postroom.checking.verify.change_check import ChangeToCheck, CheckedChange, check_change
-from postroom.checking.verify.earlier.work import Loss
-from postroom.checking.verify.evidence.catalog import Catalog
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.outcome import Cause, Outcome
-from postroom.checking.verify.reporting.assessment import Assessment
 from postroom.core.work import SuiteCounts
 from postroom.git.merging import join_commits
 from postroom.git.repository import Repository
@@ -90,5 +90,5 @@ def _describe(assessment: Assessment) -> StepResult:
         catalog=assessment.catalog(),
         cause=assessment.cause,
         obstacle=assessment.obstacle,
-        is_blind=bool(assessment.blindness) and assessment.blindness == assessment.obstacle,
+        is_blind=bool(assessment.why_insensitive) and assessment.why_insensitive == assessment.obstacle,
     )

@@ -4,8 +4,8 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from postroom.checking.verify.evidence.model import LOST_TESTS, Finding, title_of
-from postroom.checking.verify.reporting.advice import IS_DATA
+from postroom.checking.findings import LOST_TESTS, Finding, title_of
+from postroom.checking.reporting.advice import IS_DATA
 
 MAX_OUTPUT = 1500
 _ASK_FOR_REASON = (

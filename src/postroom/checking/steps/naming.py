@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from difflib import get_close_matches
 from pathlib import PurePosixPath
 
-from postroom.checking.verify.evidence.catalog import Catalog, CatalogEntry
-from postroom.checking.verify.evidence.declarations import list_names
-from postroom.checking.verify.evidence.tally import Test
+from postroom.checking.evidence.catalog import Catalog, CatalogEntry
+from postroom.checking.evidence.declarations import list_names
+from postroom.checking.evidence.tally import Test
 from postroom.core.requirement_results import NEEDS_CHANGE, PASSES_ANYWAY, NamedTest
 
 MAX_MATCHES = 10

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
+from postroom.checking.evidence.catalog import Catalog
 from postroom.checking.steps.naming import NameResolver
-from postroom.checking.verify.evidence.catalog import Catalog
 from postroom.core.check_requests import Lineage
 from postroom.core.requirement_results import (
     OBSERVATIONS,

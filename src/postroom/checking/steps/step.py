@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from postroom.checking.verify.earlier.steps import find_contained, find_present
-from postroom.checking.verify.earlier.work import EarlierWork, Loss
-from postroom.checking.verify.evidence.model import Base
+from postroom.checking.findings import Base
+from postroom.checking.steps.lost_work.steps import find_contained, find_present
+from postroom.checking.steps.lost_work.work import EarlierWork, Loss
 from postroom.core.check_requests import Lineage
 from postroom.git.inclusion import has_changes_of
 from postroom.git.merging import join_commits

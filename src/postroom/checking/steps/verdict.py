@@ -5,16 +5,16 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import NamedTuple
 
+from postroom.checking.finding_kinds import on_one_line
+from postroom.checking.findings import ABOUT_PLAN, Finding
+from postroom.checking.outcome import Cause, Outcome
+from postroom.checking.reporting.summary import list_lines
 from postroom.checking.steps import lost_tests, requirements
 from postroom.checking.steps.check import StepResult
 from postroom.checking.steps.lost_tests import list_reasons
+from postroom.checking.steps.lost_work.messages import ask_to_restore, summarize_losses, warn
+from postroom.checking.steps.lost_work.work import Loss, list_dropped
 from postroom.checking.steps.step import Step
-from postroom.checking.verify.earlier.wording import ask_to_restore, summarize, warn
-from postroom.checking.verify.earlier.work import Loss, list_dropped
-from postroom.checking.verify.evidence.model import ABOUT_PLAN, Finding
-from postroom.checking.verify.evidence.wording import on_one_line
-from postroom.checking.verify.outcome import Cause, Outcome
-from postroom.checking.verify.reporting.summary import list_lines
 from postroom.core.listing import some_of
 from postroom.core.requirement_results import RequirementResult, list_warnings
 from postroom.core.work import Verdict, Work
@@ -99,7 +99,7 @@ def judge_step(step: Step, result: StepResult, completion: Completion) -> Judgem
     if is_refused:
         return Judgement(work, findings, is_refused=True, question=_ask_person(result, work))
     if gone:
-        work = replace(work, verdict="incomplete", summary=summarize(gone))
+        work = replace(work, verdict="incomplete", summary=summarize_losses(gone))
     elif not any(finding.kind == "ignored_files" for finding in findings):  # a clone would not pass
         work = replace(work, is_tested=result.outcome is Outcome.PASSED, tests=result.counts)
     return Judgement(work, findings)
@@ -158,7 +158,7 @@ def _send_back_once(work: Work, result: StepResult, losses: Sequence[Loss], comp
     if unanswered:
         texts.append(requirements.ask_for_tests(unanswered, result.catalog))
     if untold:
-        work = replace(work, verdict="incomplete", summary=summarize(untold))
+        work = replace(work, verdict="incomplete", summary=summarize_losses(untold))
         texts.insert(0, ask_to_restore(untold))
     if not texts:
         return None

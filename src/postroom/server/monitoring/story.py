@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from pydantic_core import from_json
 
-from postroom.checking.verify.evidence.model import describe_outcome
+from postroom.checking.findings import describe_outcome
 from postroom.core.auth.model import Caller
 from postroom.errors import Conflict, NotFound
 from postroom.queue.todos.model import Todo

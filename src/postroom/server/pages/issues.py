@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from fastapi.responses import Response
 
-from postroom.checking.verify.evidence.model import describe_outcome
+from postroom.checking.findings import describe_outcome
 from postroom.core.fields import Note
 from postroom.errors import NotFound
 from postroom.programs import Usage

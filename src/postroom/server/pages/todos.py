@@ -9,7 +9,7 @@ from fastapi.responses import RedirectResponse, Response
 from pydantic import TypeAdapter
 from pydantic_core import from_json
 
-from postroom.checking.verify.reporting.summary import Summary
+from postroom.checking.reporting.api import Summary
 from postroom.core.fields import MAX_NOTE, Id
 from postroom.errors import PostroomError
 from postroom.git.patches import Diff

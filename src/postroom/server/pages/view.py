@@ -21,7 +21,7 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 from pydantic import ValidationError
 from starlette.routing import Match
 
-from postroom.checking.verify.reporting.summary import Summary, fold_notes
+from postroom.checking.reporting.api import Summary, fold_notes
 from postroom.core.auth import readers
 from postroom.core.auth.model import Caller
 from postroom.core.auth.service import SESSION_S, Auth

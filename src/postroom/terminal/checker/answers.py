@@ -7,11 +7,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from postroom.checking.local_copy.settings import read_secret_files
-from postroom.checking.steps.requirements import list_claims
-from postroom.checking.steps.verdict import Completion, Judgement, judge_step
-from postroom.checking.verify.environment.installed import list_ignored
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
+from postroom.checking.steps.api import Completion, Judgement, judge_step, list_claims
 from postroom.core.check_requests import CheckProgress, CheckRequest, Start
 from postroom.core.files import warn_on_error
 from postroom.core.redaction import Redactor
@@ -20,6 +17,8 @@ from postroom.core.work import Work
 from postroom.git.patches import MAX_SHOWN_BYTES, compare
 from postroom.git.repository import Repository
 from postroom.git.uncommitted import UnresolvedConflicts
+from postroom.provisioning.installed import list_ignored
+from postroom.provisioning.settings import read_secret_files
 from postroom.terminal.checker.claims import Claim, ClaimLog
 from postroom.terminal.checker.connection import Connection, is_daemon_away
 from postroom.terminal.checker.folder import AgentFolder

@@ -7,10 +7,10 @@ from itertools import islice
 from typing import NamedTuple
 from urllib.parse import quote
 
+from postroom.checking.findings import Base
+from postroom.checking.outcome import CannotCheck
 from postroom.checking.standalone.revisions import find_default_base
-from postroom.checking.steps.step import START, find_plan_base
-from postroom.checking.verify.evidence.model import Base
-from postroom.checking.verify.outcome import CannotCheck
+from postroom.checking.steps.api import START, find_plan_base
 from postroom.core.check_requests import CheckRequest, Start
 from postroom.core.plans import PlanStart
 from postroom.core.work import Checkout

@@ -7,8 +7,8 @@ from dataclasses import asdict, dataclass
 from itertools import pairwise
 from pathlib import Path
 
-from postroom.checking.verify.results import digest
 from postroom.core.files import write_atomically
+from postroom.core.fingerprint import digest
 from postroom.git.files import delete
 
 KEEP_S = 30 * 24 * 3600

@@ -6,8 +6,7 @@ from urllib.parse import quote
 
 from pydantic import TypeAdapter
 
-from postroom.checking.local_copy.settings import read_secret_files
-from postroom.checking.verify.outcome import CannotCheck
+from postroom.checking.outcome import CannotCheck
 from postroom.core.check_requests import Duties, Start
 from postroom.core.files import warn_on_error
 from postroom.core.plans import PlanStart
@@ -16,6 +15,7 @@ from postroom.core.text import clean
 from postroom.core.version import call_internal
 from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
+from postroom.provisioning.settings import read_secret_files
 from postroom.terminal.checker.launch import Launch
 from postroom.terminal.checker.secrecy import redact_fields
 

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from fnmatch import fnmatch
 from pathlib import PurePosixPath
 
-from postroom.checking.verify.evidence import manifests
+from postroom.checking import manifests
 from postroom.core.listing import some_of
 from postroom.git.listings import Listings
 from postroom.git.objects import read_texts

@@ -8,10 +8,8 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.checking.steps.step import START, read_step
-from postroom.checking.verify.earlier.steps import find_present
-from postroom.checking.verify.environment.installed import list_ignored
-from postroom.checking.verify.evidence.model import Base
+from postroom.checking.findings import Base
+from postroom.checking.steps.api import START, find_present, read_step
 from postroom.core.check_requests import CheckRequest, Start
 from postroom.core.files import warn_on_error
 from postroom.core.repository import repository_name
@@ -22,6 +20,7 @@ from postroom.git.merge_command import write_merge_command
 from postroom.git.merging import merge_commit
 from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
 from postroom.git.uncommitted import UnresolvedConflicts
+from postroom.provisioning.installed import list_ignored
 from postroom.terminal.checker.bases import BASES, HANDED_OVER, Bases, list_tips, ref_of
 from postroom.terminal.checker.claims import Claim, find_first, list_attempts
 from postroom.terminal.checker.committing import commit_files

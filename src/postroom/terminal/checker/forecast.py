@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Mapping
 from pathlib import Path
 
-from postroom.checking.verify.testing.scripts import expand
+from postroom.checking.recipes.api import expand
 from postroom.git.repository import Repository
 
 TIMEOUT_S = 30
@@ -40,7 +40,7 @@ def _is_installed(program: str, git: Repository, folder: Path, variables: Mappin
     )
     if shell.returncode == 0:
         return True
-    from postroom.checking.local_copy.variables import find_environment  # slow to load
+    from postroom.provisioning.variables import find_environment  # slow to load
 
     for clone in dict.fromkeys([git.folder, git.main_folder]):
         environment = find_environment(clone, os.listdir(clone))

@@ -2,10 +2,9 @@
 
 from pathlib import Path
 
-from postroom.checking.verify.evidence.model import MAX_NAME, MAX_PATHS
-from postroom.checking.verify.history import History
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.change.api import History
+from postroom.checking.findings import MAX_NAME, MAX_PATHS
+from postroom.checking.recipes.api import Project, Recipe
 from postroom.core.check_requests import KnownCheck
 from postroom.git.repository import Repository
 from postroom.terminal.checker.launch import Launch

@@ -13,9 +13,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from postroom.checking.configuration import configure
-from postroom.checking.local_copy.confinement import Confinement
-from postroom.checking.local_copy.settings import read_secret_files
-from postroom.checking.local_copy.templates import Templates
 from postroom.core.address import data_folder
 from postroom.core.ids import new_id
 from postroom.core.machine_limits import count_usable_cores
@@ -24,6 +21,9 @@ from postroom.core.redaction import Redactor, find_in_command
 from postroom.core.version import call_internal
 from postroom.errors import Invalid, Unavailable
 from postroom.git.repository import Git, GitError, Repository
+from postroom.provisioning.confinement import Confinement
+from postroom.provisioning.settings import read_secret_files
+from postroom.provisioning.templates import Templates
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.variables import restore_dyld
 

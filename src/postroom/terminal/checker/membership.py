@@ -6,12 +6,12 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-from postroom.checking.local_copy.databases.copies import CheckDatabases, Ledger
-from postroom.checking.local_copy.templates import choose_name
 from postroom.core.check_requests import CheckRequest
 from postroom.errors import Invalid, Unavailable
 from postroom.git.listings import Listings
 from postroom.git.repository import GitError, Repository
+from postroom.provisioning.databases.copies import CheckDatabases, Ledger
+from postroom.provisioning.templates import choose_name
 from postroom.terminal.checker.claims import Claim
 from postroom.terminal.checker.connection import Connection
 from postroom.terminal.checker.dependencies import describe_installs

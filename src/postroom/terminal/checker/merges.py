@@ -1,6 +1,6 @@
 """What a step has to merge: the earlier steps and, in a plan's last one, other people's commits."""
 
-from postroom.checking.verify.earlier.steps import find_present
+from postroom.checking.steps.api import find_present
 from postroom.core.check_requests import CheckRequest, Handover
 from postroom.core.work import Work
 from postroom.git.repository import Repository

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from postroom.checking.verify.earlier.steps import find_present
+from postroom.checking.steps.api import find_present
 from postroom.core.check_requests import CheckRequest, Start
 from postroom.core.work import command_to_merge
 from postroom.git.inclusion import has_changes_of

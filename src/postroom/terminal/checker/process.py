@@ -17,14 +17,14 @@ from pathlib import Path
 
 import psutil
 
-from postroom.checking.local_copy.confinement import Confinement
-from postroom.checking.local_copy.templates import Templates
 from postroom.core.check_requests import Duties
 from postroom.core.files import warn_on_error
 from postroom.core.process import find_process, inspection_errors, read_directory
 from postroom.core.repository import find_root
 from postroom.errors import PostroomError, Unavailable
 from postroom.git.repository import Repository
+from postroom.provisioning.confinement import Confinement
+from postroom.provisioning.templates import Templates
 from postroom.sandbox.child_process import read_request
 from postroom.sandbox.config import SandboxConfig
 from postroom.terminal.checker.answers import Answers

@@ -2,14 +2,11 @@
 
 from dataclasses import replace
 
-from postroom.checking.steps.verdict import Completion, Judgement, list_failures, list_untold
-from postroom.checking.verify.causes import cut_middle
-from postroom.checking.verify.earlier.wording import summarize
-from postroom.checking.verify.evidence.model import LOST_TESTS
-from postroom.checking.verify.outcome import Cause, Outcome
-from postroom.checking.verify.reporting.advice import IS_DATA, advise
-from postroom.checking.verify.reporting.summary import list_lines
-from postroom.checking.verify.reporting.text import render
+from postroom.checking.findings import LOST_TESTS
+from postroom.checking.outcome import Cause, Outcome
+from postroom.checking.reporting.api import IS_DATA, advise, list_lines, render_text
+from postroom.checking.steps.api import Completion, Judgement, list_failures, list_untold, summarize_losses
+from postroom.sandbox.causes import cut_middle
 from postroom.terminal.checker.running import Result
 from postroom.terminal.checker.submission import Submission
 
@@ -34,11 +31,11 @@ def send_back_for_merge(submission: Submission, completion: Completion) -> Judge
     unmerged = [loss for loss in list_untold(submission.losses, completion) if loss.is_unmerged]
     if not unmerged:
         return None
-    lines = [f"No test has run, since {summarize(unmerged)}. To merge that:", f"    {submission.merge_command}"]
+    lines = [f"No test has run, since {summarize_losses(unmerged)}. To merge that:", f"    {submission.merge_command}"]
     if submission.patch_command:
         lines += ["If your sandbox keeps git from writing, run this instead:", f"    {submission.patch_command}"]
     lines.append("If you have left it out on purpose, say why in the result. The todo is then marked.")
-    work = replace(completion.work, verdict="incomplete", summary=summarize(unmerged))
+    work = replace(completion.work, verdict="incomplete", summary=summarize_losses(unmerged))
     return Judgement(work, is_refused=True, text="\n".join(lines), topics=[loss.topic for loss in unmerged])
 
 
@@ -57,7 +54,7 @@ def add_reply(judgement: Judgement, submission: Submission, result: Result, comp
     reported = list_lines(findings, "warning")
     parts = [replace(work, warnings=[warning for warning in work.warnings if warning not in reported]).describe()]
     if findings:
-        parts.append(render(findings, commit=submission.commit[:7], all_notes=True))
+        parts.append(render_text(findings, commit=submission.commit[:7], all_notes=True))
         parts += [*filter(None, map(advise, findings)), IS_DATA]
     return judgement._replace(text="\n\n".join(parts))
 

@@ -4,9 +4,9 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from postroom.checking.verify.evidence.catalog import Catalog
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.outcome import Outcome
+from postroom.checking.findings import Finding
+from postroom.checking.outcome import Outcome
+from postroom.checking.steps.api import Catalog
 from postroom.core.check_requests import CheckRequest
 from postroom.core.work import Work, select_fields
 from postroom.git.repository import Repository

@@ -10,23 +10,18 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 
-from postroom.checking.local_copy.confinement import Surroundings
-from postroom.checking.local_copy.copy import LocalCopy
-from postroom.checking.local_copy.folder import OnProgress, lock_local_folder, take_turn_to_test
-from postroom.checking.local_copy.sharing import is_kept_apart
-from postroom.checking.steps.check import StepResult, check_step, find_failure
-from postroom.checking.verify.causes import find_cause
-from postroom.checking.verify.change_check import ChangeToCheck, check_change
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.execution.hangs import hang_limit_s
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.outcome import Cause, Outcome
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.runs import REASONS, Tree
+from postroom.checking.change.api import REASONS, ChangeToCheck, Tree, Verifier, check_change, hang_limit_s
+from postroom.checking.findings import Finding
+from postroom.checking.local_copy.api import LocalCopy, OnProgress, lock_local_folder, take_turn_to_test
+from postroom.checking.outcome import Cause, Outcome
+from postroom.checking.recipes.api import Project, Recipe
+from postroom.checking.steps.api import StepResult, check_step, find_failure
 from postroom.core.check_requests import MARKER, CheckProgress
 from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
+from postroom.provisioning.confinement import Surroundings
+from postroom.provisioning.sharing import is_kept_apart
+from postroom.sandbox.causes import find_cause
 from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.model import CommandResult
 from postroom.terminal.checker import without_tests

@@ -6,10 +6,10 @@ from functools import partial
 from typing import Any
 
 from postroom.checking.leaks import Search
-from postroom.checking.local_copy.settings import read_secret_files
 from postroom.core.redaction import Redactor
 from postroom.git.repository import Repository
 from postroom.git.uncommitted import Uncommitted, commit_work
+from postroom.provisioning.settings import read_secret_files
 from postroom.sandbox.environment import Secrets
 
 _IDENTIFIERS = {

@@ -4,11 +4,11 @@ import os
 import time
 from dataclasses import replace
 
-from postroom.checking.local_copy.refusals import NEEDS_DOCKER
-from postroom.checking.verify.outcome import Outcome
+from postroom.checking.outcome import Outcome
 from postroom.core.files import warn_on_error
 from postroom.core.redaction import Redactor
 from postroom.core.text import printable
+from postroom.provisioning.refusals import NEEDS_DOCKER
 from postroom.terminal.checker import sandbox_consent
 from postroom.terminal.checker.connection import Connection
 from postroom.terminal.checker.folder import AgentFolder

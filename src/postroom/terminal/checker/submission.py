@@ -3,8 +3,8 @@
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from postroom.checking.steps.step import Step
-from postroom.checking.verify.evidence.model import Base
+from postroom.checking.findings import Base
+from postroom.checking.steps.api import Step
 
 
 @dataclass(frozen=True, kw_only=True)

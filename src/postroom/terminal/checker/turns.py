@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from postroom.checking.verify.outcome import Outcome
+from postroom.checking.outcome import Outcome
 from postroom.core.check_requests import Duties, Start
 from postroom.terminal.checker.connection import Connection
 from postroom.terminal.checker.folder import AgentFolder

@@ -5,11 +5,10 @@ from pathlib import Path
 
 import click
 
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe, is_test
-from postroom.checking.verify.results import digest
+from postroom.checking.recipes.api import Project, Recipe, is_test
 from postroom.core.address import data_folder
 from postroom.core.console import say
+from postroom.core.fingerprint import digest
 from postroom.core.repository import repository_name
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository

@@ -4,13 +4,13 @@ import os
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from postroom.checking.local_copy.confinement import Confinement
-from postroom.checking.local_copy.databases.plan import plan_databases
-from postroom.checking.local_copy.settings import list_settings
-from postroom.checking.local_copy.sharing import refuse_unsafe_prepare, refuse_ways_back
-from postroom.checking.local_copy.templates import PLACEHOLDER, Templates
 from postroom.errors import Invalid
 from postroom.git.repository import Repository
+from postroom.provisioning.confinement import Confinement
+from postroom.provisioning.databases.plan import plan_databases
+from postroom.provisioning.settings import list_settings
+from postroom.provisioning.sharing import refuse_unsafe_prepare, refuse_ways_back
+from postroom.provisioning.templates import PLACEHOLDER, Templates
 from postroom.sandbox.allowances import Allowances
 from postroom.terminal.worktrees.provenance import AGENT_FILE
 

@@ -9,12 +9,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from postroom.checking.configuration import configure
-from postroom.checking.local_copy.confinement import Confinement
-from postroom.checking.local_copy.databases.copies import CheckDatabases, Ledger
-from postroom.checking.local_copy.sharing import CANNOT_SEE, find_shared
-from postroom.checking.local_copy.templates import Templates, choose_name, parse_templates
-from postroom.checking.verify.environment.links import UsersData
-from postroom.checking.verify.environment.relocation import Relocation
 from postroom.core.address import data_folder, find_daemon
 from postroom.core.console import say, warn
 from postroom.core.file_locks import exclusively
@@ -22,6 +16,12 @@ from postroom.core.listing import some_of
 from postroom.core.request import call, call_anonymously
 from postroom.errors import Conflict
 from postroom.git.repository import Repository
+from postroom.provisioning.confinement import Confinement
+from postroom.provisioning.databases.copies import CheckDatabases, Ledger
+from postroom.provisioning.links import UsersData
+from postroom.provisioning.relocation import Relocation
+from postroom.provisioning.sharing import CANNOT_SEE, find_shared
+from postroom.provisioning.templates import Templates, choose_name, parse_templates
 from postroom.sandbox.allowances import Allowances
 from postroom.sandbox.needs import Needs
 from postroom.terminal.checker import without_tests
@@ -181,7 +181,7 @@ class Workplace:
         self._confinement = replace(self._confinement, databases=copies, originals=self._confinement.databases)
 
     def _enter_worktree(self, name: str) -> None:
-        from postroom.checking.local_copy.variables import variables_for_worktree
+        from postroom.provisioning.variables import variables_for_worktree
         from postroom.terminal.worktrees.worktree import find_worktree, provide_worktree  # slow to load
 
         clone = self._git

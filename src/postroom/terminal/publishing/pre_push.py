@@ -9,16 +9,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from postroom.checking.configuration import Configuration
-from postroom.checking.local_copy.confinement import Surroundings
-from postroom.checking.local_copy.copy import LocalCopy
-from postroom.checking.local_copy.folder import lock_local_folder
-from postroom.checking.local_copy.templates import parse_templates
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.local_copy.api import LocalCopy, lock_local_folder
+from postroom.checking.recipes.api import Project, Recipe
 from postroom.errors import Forbidden
 from postroom.git.borrowing import borrow
 from postroom.git.files import delete
 from postroom.git.repository import Repository
+from postroom.provisioning.confinement import Surroundings
+from postroom.provisioning.templates import parse_templates
 from postroom.terminal.checker.launch import FIRST_RUN_LIMIT_S
 from postroom.terminal.checker.sandbox_consent import choose_sandbox
 from postroom.terminal.launching.confining import plan_launch

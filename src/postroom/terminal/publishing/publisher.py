@@ -13,7 +13,7 @@ import httpx2
 
 from postroom.checking.configuration import configure
 from postroom.checking.leaks import Search
-from postroom.checking.local_copy.settings import read_secret_files
+from postroom.checking.steps.commits import is_plain_merge, list_step_commits
 from postroom.core import settings_loader
 from postroom.core.console import waiting_for
 from postroom.core.data_folder import data_folder
@@ -30,10 +30,10 @@ from postroom.forges.remotes import Sources
 from postroom.forges.responses import Response
 from postroom.git.merging import MergeConflict, merge_commit
 from postroom.git.objects import list_commits
-from postroom.git.plan_result import is_plain_merge, list_step_commits
 from postroom.git.remotes import find_upstream
 from postroom.git.repository import GitError, Repository
 from postroom.git.unpushed import find_unpushed
+from postroom.provisioning.settings import read_secret_files
 from postroom.terminal.publishing import hosting, wording
 from postroom.terminal.publishing.destination import find_destination
 from postroom.terminal.publishing.finished_plan import FinishedPlan

@@ -5,9 +5,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.reporting.markdown import render
-from postroom.checking.verify.reporting.summary import MARKS, list_lines
+from postroom.checking.findings import Finding
+from postroom.checking.reporting.api import MARKS, list_lines, render_markdown
 from postroom.core.listing import some_of
 from postroom.core.markup import clip, code_span, inert, inert_line, prose, quote
 from postroom.core.redaction import Redactor
@@ -97,7 +96,7 @@ def _write_report(plan: FinishedPlan, scrubber: Scrubber, *, commit: str, warnin
         more_lines.append(_IN_RUN if work.run_id else _IN_TERMINAL)
     findings = [Finding(**redact_fields(values, scrubber)) for values in stored]
     findings += map(Finding.of_requirement, results)
-    return render(findings, commit=commit, more_lines=more_lines)
+    return render_markdown(findings, commit=commit, more_lines=more_lines)
 
 
 def warn_of_unplanned(commits: Sequence[str]) -> str:

@@ -3,11 +3,6 @@
 import os
 from pathlib import Path
 
-from postroom.checking.local_copy.databases.copies import Ledger
-from postroom.checking.local_copy.ports import release_ports
-from postroom.checking.local_copy.templates import choose_name
-from postroom.checking.verify.environment.installed import list_ignored
-from postroom.checking.verify.environment.relocation import Relocation
 from postroom.core.console import say, warn
 from postroom.core.data_folder import data_folder
 from postroom.core.machine import machine_id
@@ -15,6 +10,11 @@ from postroom.core.repository import repository_name
 from postroom.core.version import call_internal
 from postroom.errors import Conflict
 from postroom.git.repository import GitError, Repository
+from postroom.provisioning.databases.copies import Ledger
+from postroom.provisioning.installed import list_ignored
+from postroom.provisioning.ports import release_ports
+from postroom.provisioning.relocation import Relocation
+from postroom.provisioning.templates import choose_name
 from postroom.terminal.checker.claims import ClaimLog
 from postroom.terminal.team.record import Team, find_team, lock_team
 from postroom.terminal.worktrees.provenance import WorktreeRecord, read_records

@@ -10,7 +10,6 @@ from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Literal
 
-from postroom.checking.verify.environment.relocation import Relocation
 from postroom.core.data_folder import data_folder
 from postroom.core.file_locks import exclusively
 from postroom.core.files import write_atomically
@@ -18,6 +17,7 @@ from postroom.core.process import find_process
 from postroom.core.repository import find_root, repository_name
 from postroom.core.teams import Roster, find_id_file, read_team_id
 from postroom.errors import Invalid
+from postroom.provisioning.relocation import Relocation
 
 Conversation = Literal["first", "resumed", "new"]
 """What an agent was started with: its first conversation, its earlier one, or a new one in place of that."""

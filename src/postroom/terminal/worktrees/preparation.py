@@ -8,21 +8,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.checking.local_copy.confinement import Confinement, Surroundings
-from postroom.checking.local_copy.databases.addresses import Server
-from postroom.checking.local_copy.databases.copies import (
-    CheckDatabases,
-    Database,
-    Entry,
-    Ledger,
-    open_session,
-    provide_copy,
-)
-from postroom.checking.local_copy.refusals import describe_network, describe_services
-from postroom.checking.local_copy.settings import read_secret_files
-from postroom.checking.local_copy.templates import NAME, Templates
-from postroom.checking.transcript import Transcript
-from postroom.checking.verify.environment.installed import list_ignored
 from postroom.core.console import say, warn
 from postroom.core.dotenv import is_settings_file, replace_values
 from postroom.core.fingerprint import digest
@@ -31,10 +16,18 @@ from postroom.core.redaction import Redactor
 from postroom.core.scratch import ScratchFolder
 from postroom.errors import Unavailable
 from postroom.git.repository import Repository
+from postroom.provisioning.confinement import Confinement, Surroundings
+from postroom.provisioning.databases.addresses import Server
+from postroom.provisioning.databases.copies import CheckDatabases, Database, Entry, Ledger, open_session, provide_copy
+from postroom.provisioning.installed import list_ignored
+from postroom.provisioning.refusals import describe_network, describe_services
+from postroom.provisioning.settings import read_secret_files
+from postroom.provisioning.templates import NAME, Templates
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.isolation import Area
 from postroom.sandbox.local import LocalSandbox
 from postroom.sandbox.shell import Shell
+from postroom.sandbox.transcript import Transcript
 from postroom.terminal.worktrees.provenance import PREPARED_FILE, recording_preparation
 
 STATISTICS_DELAY_S = 3

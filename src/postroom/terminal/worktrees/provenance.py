@@ -8,11 +8,11 @@ from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
-from postroom.checking.verify.environment.installed import list_ignored
 from postroom.core.dotenv import is_settings_file
 from postroom.core.files import write_atomically
 from postroom.git.generated import stamp_files
 from postroom.git.repository import Repository
+from postroom.provisioning.installed import list_ignored
 
 RECORDS = "postroom/agents"
 """In the clone's git directory. A record outlasts its worktree, whose branches and copies may be left."""

@@ -7,9 +7,6 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.checking.verify.environment.installed import copy_installed, list_ignored, list_installed
-from postroom.checking.verify.environment.links import Follows
-from postroom.checking.verify.environment.relocation import Relocation
 from postroom.core.files import write_atomically
 from postroom.errors import Conflict
 from postroom.git.borrowing import find_keys
@@ -17,6 +14,9 @@ from postroom.git.files import delete, locked
 from postroom.git.limits import some_of
 from postroom.git.repository import GitError, Repository
 from postroom.git.worktree_submodules import check_out_submodules
+from postroom.provisioning.installed import copy_installed, list_ignored, list_installed
+from postroom.provisioning.links import Follows
+from postroom.provisioning.relocation import Relocation
 from postroom.terminal.worktrees.provenance import AGENT_FILE, UNFINISHED_FILE, record_copy, record_worktree
 
 BRANCH_PREFIX = "agent/"

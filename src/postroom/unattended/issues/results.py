@@ -2,9 +2,9 @@
 
 from pydantic_core import from_json
 
+from postroom.checking.findings import Finding
 from postroom.checking.review.answer import Answer, read_result
 from postroom.checking.review.opinions import of_opinions
-from postroom.checking.verify.evidence.model import Finding
 from postroom.core.markdown import describe_result
 from postroom.core.markup import clip, plain
 from postroom.core.redaction import redact_message

@@ -5,11 +5,9 @@ from dataclasses import replace
 from pathlib import Path
 from shutil import which
 
-from postroom.checking.detect.candidates.folder import Folder
-from postroom.checking.detect.ci.roles import examine
+from postroom.checking.detect.api import Folder, examine
 from postroom.checking.detect.model import PartResult
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.testing.commands import without_report
+from postroom.checking.recipes.api import Project, without_report
 from postroom.core.checks import MAX_CHECKS, REPORT, Check, port_of
 
 

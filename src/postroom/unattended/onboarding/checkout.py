@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Self
 
-from postroom.checking.detect import candidates
+from postroom.checking.detect.api import is_project
 from postroom.errors import NotFound
 from postroom.git.remotes import default_remote
 from postroom.git.repository import Git, GitError, Repository
@@ -45,6 +45,6 @@ class Checkout:
 def _project_around(folder: Path, root: Path) -> str:
     """Return the nearest subfolder that can be tested by itself. In `src`, a person means the whole repository."""
     for candidate in (folder, *folder.parents):
-        if root in candidate.parents and candidates.is_project(candidate, root=root):
+        if root in candidate.parents and is_project(candidate, root=root):
             return str(candidate.relative_to(root))
     return ""

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from pathlib import Path
 
-from postroom.checking.detect import candidates
+from postroom.checking.detect.api import find_candidates
 from postroom.checking.detect.model import Commands
 
 __all__ = ["Commands", "guess"]
@@ -11,4 +11,4 @@ __all__ = ["Commands", "guess"]
 
 def guess(root: Path, directory: str = "", *, is_installed: Callable[[str], object] = lambda _: True) -> Commands:
     """Return the first candidate of a trial; by default, for a machine that has every tool."""
-    return next(iter(candidates.find(root / directory, root=root, is_installed=is_installed)), Commands())
+    return next(iter(find_candidates(root / directory, root=root, is_installed=is_installed)), Commands())

@@ -4,9 +4,9 @@ import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
-from postroom.checking.review import DEFAULT_BUDGET_USD
 from postroom.core.dialog import Dialog
 from postroom.core.machine_limits import DEFAULT_TOKENS
+from postroom.core.money import REVIEW_BUDGET_USD
 from postroom.core.settings import Fallback, Runner
 from postroom.programs import KNOWN, accounts
 from postroom.programs.variants import name_of, program_of, variants
@@ -50,7 +50,7 @@ def _offer_fallback(runner: Runner, name: str, data: Path, dialog: Dialog) -> bo
 def offer_reviewer(plan: RunnerPlan, named: str | None, *, dialog: Dialog) -> None:
     """Set the `named` reviewer, or else offer the runner's own program. Only in the sandbox can it write tests."""
     runner = plan.planned_runner
-    budget_usd = runner.review_budget_usd or DEFAULT_BUDGET_USD
+    budget_usd = runner.review_budget_usd or REVIEW_BUDGET_USD
     if named:
         plan.set_runner(reviewer=find_program([named], "--reviewer"), review_budget_usd=budget_usd)
         return

@@ -6,19 +6,17 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from postroom.checking import agent_offer
-from postroom.checking.detect.journal import Journal
+from postroom.checking.detect.api import Journal
 from postroom.checking.detect.model import Budget, FailedTrial, PartResult, Search, TrialOutcome, TrialRequest
-from postroom.checking.trial_agent import TrialAgent
-from postroom.checking.verify.causes import end_with_cause
-from postroom.checking.verify.recipes.project import FILE
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.api import FILE, Recipe
+from postroom.checking.setup_agent.api import TrialAgent, show_proposal
 from postroom.core.dialog import Dialog
 from postroom.core.machine_limits import MachineLimits
 from postroom.core.settings import Runner, Settings
 from postroom.git.repository import Git
 from postroom.programs.personal.server_variables import reserve_for_servers
 from postroom.programs.variants import variants
+from postroom.sandbox.causes import end_with_cause
 from postroom.sandbox.environment import Secrets
 from postroom.unattended.onboarding import plan
 from postroom.unattended.onboarding.trial_process import run_trial
@@ -84,7 +82,7 @@ def prove(
 
     def offer_agent(guessed: TrialOutcome) -> bool:
         assert budget
-        return agent_offer.offer(
+        return offer_agent(
             guessed, runner=runner, budget=budget, is_agreed=is_agreed, data=settings.data, dialog=dialog
         )
 
@@ -104,7 +102,7 @@ def prove(
             dialog.say("To go on, repeat the command. Checks that have passed and any agent's recipe are kept.")
         raise
     _show_output(outcome, dialog)
-    agent_offer.show_proposal(outcome, dialog)
+    show_proposal(outcome, dialog)
     return outcome
 
 

@@ -8,8 +8,8 @@ from os.path import exists
 from pathlib import Path
 from typing import Any
 
-from postroom.checking.verify.recipes import project_file
-from postroom.checking.verify.recipes.project import FILE, RECIPE_SETTINGS, Project
+from postroom.checking.recipes.api import FILE, RECIPE_SETTINGS, Project
+from postroom.checking.recipes.project_file import edit_project_file
 from postroom.core.files import decode, normalize_newlines, write_atomically
 from postroom.core.redaction import Redactor, find_in_setting, is_placeholder
 from postroom.core.settings import Runner
@@ -50,7 +50,7 @@ class RecipeFile:
             names = ", ".join(name for name in RECIPE_SETTINGS if local.get(name) != self.on_base.get(name))
             raise ValueError(f"yours differs from that of {self.runner.base} in {names}; pull, push or stash first")
         changes = {name: self.recipe.get(name) for name in RECIPE_SETTINGS if self.recipe.get(name) != local.get(name)}
-        text = project_file.edit(normalize_newlines(decode(content)), changes)
+        text = edit_project_file(normalize_newlines(decode(content)), changes)
         Project.parse(text.encode())
         return text.replace("\n", "\r\n") if "\r\n" in decode(content) else text
 

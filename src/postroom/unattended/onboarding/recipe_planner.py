@@ -7,10 +7,8 @@ from functools import partial
 from shutil import which
 
 from postroom.checking.detect.model import Budget, TrialOutcome
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.project_file import render
-from postroom.checking.verify.recipes.provisional import is_superseded
-from postroom.checking.verify.recipes.recipe_sources import overrides_of
+from postroom.checking.recipes.api import Project, is_superseded, overrides_of
+from postroom.checking.recipes.project_file import render_project_file
 from postroom.core.dialog import Dialog
 from postroom.core.settings import Settings
 from postroom.git import remotes
@@ -45,7 +43,7 @@ class RecipePlanner:
         problem = proof.recall(runner, recipe_of(runner), self.settings) if self.flags else None
         if problem and not problem.has_passed and len(runner.checks) == 1:  # as a search leaves its failed guess
             self.dialog.say("The flags replace this check, which has failed its trial:")
-            self.dialog.quote(render({"checks": recipe.pop("checks")}).rstrip())
+            self.dialog.quote(render_project_file({"checks": recipe.pop("checks")}).rstrip())
         if "check" in self.flags:
             recipe.pop("only", None)
             recipe.pop("from_ci", None)

@@ -5,10 +5,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from postroom.checking.detect.model import Budget, Commands, TrialOutcome
-from postroom.checking.verify.recipes.project import RECIPE_SETTINGS, Project
-from postroom.checking.verify.recipes.project_file import render
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import overrides_of, resolve_recipe
+from postroom.checking.recipes.api import RECIPE_SETTINGS, Project, Recipe, overrides_of, resolve_recipe
+from postroom.checking.recipes.project_file import render_project_file
 from postroom.core.dialog import Dialog
 from postroom.core.settings import Runner
 from postroom.unattended.onboarding import proof
@@ -51,7 +49,7 @@ class RecipeSearch:
     def _follow_ci(self, runner: Runner, present: TrialOutcome) -> tuple[Runner, TrialOutcome]:
         """Return the runner with CI's changes applied and its outcome, or else the runner as it is."""
         self.dialog.say("CI has changed since the recipe was proved.")
-        if not (runner.sandbox or proof.allow_ci_commands(self.dialog, render(present.amended))):
+        if not (runner.sandbox or proof.allow_ci_commands(self.dialog, render_project_file(present.amended))):
             note = "CI's changes are not applied. Outside the sandbox, you have to agree to them: leave out --yes."
             return runner, _with_note(present, note)
         amended = _with_recipe(runner, present.amended)
@@ -110,7 +108,7 @@ class RecipeSearch:
                 note = f"The former recipe's extra settings are not kept, because they cause a problem: {problem}"
                 outcome = _with_note(outcome, note)
         self.dialog.say("The search has found a better recipe. The former one was:")
-        self.dialog.quote(render(former.recipe_settings).rstrip())
+        self.dialog.quote(render_project_file(former.recipe_settings).rstrip())
         return outcome
 
     def _list_open_settings(self, runner: Runner) -> set[str]:

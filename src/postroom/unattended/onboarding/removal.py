@@ -9,7 +9,7 @@ from typing import Self
 from urllib.parse import urlsplit
 
 from postroom.checking.detect.model import FailedTrial
-from postroom.checking.verify.ci_record import CiProofs
+from postroom.checking.recipes.api import CiProofs
 from postroom.core.dialog import Rows
 from postroom.core.settings import Runner
 from postroom.errors import Conflict

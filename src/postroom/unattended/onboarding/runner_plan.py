@@ -5,8 +5,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from postroom.checking.verify.recipes.project import RECIPE_SETTINGS, Project
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.api import RECIPE_SETTINGS, Project, Recipe
 from postroom.core.machine_limits import NO_LIMITS, MachineLimits
 from postroom.core.settings import Runner, Settings
 from postroom.errors import NotFound

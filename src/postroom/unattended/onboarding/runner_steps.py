@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from postroom.checking.detect.api import describe_problems, name_problems
 from postroom.checking.detect.model import Budget, TrialOutcome
-from postroom.checking.detect.problems import describe_problems, name_problems
 from postroom.core.dialog import Dialog, Rows
 from postroom.core.settings import Runner, Settings
 from postroom.errors import Conflict

@@ -6,10 +6,15 @@ from dataclasses import dataclass
 from typing import Any
 
 from postroom.checking.detect.model import TrialOutcome
-from postroom.checking.verify.recipes import provisional
-from postroom.checking.verify.recipes.project import FILE, Project
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import RUNNER_DEFAULTS, resolve_recipe
+from postroom.checking.recipes.api import (
+    FILE,
+    RUNNER_DEFAULTS,
+    Project,
+    Recipe,
+    is_provisional,
+    provisional_mark,
+    resolve_recipe,
+)
 from postroom.core.dialog import Dialog
 from postroom.core.settings import Runner, Settings
 from postroom.git.repository import Git
@@ -94,7 +99,7 @@ class Sharing:
             return ""
         if not (self.is_wanted or self.dialog.may_ask):
             return f"To share the recipe with colleagues in {FILE}: {COMMAND}"
-        is_pending = provisional.is_provisional(self._former_settings)
+        is_pending = is_provisional(self._former_settings)
         file = RecipeFile(
             runner=self.plan.planned_runner,
             recipe=recipe,
@@ -139,7 +144,7 @@ class Sharing:
 
     def _mark_provisional(self, in_file: Project) -> None:
         own = Project.of_runner(commands_of(self.plan.planned_runner))
-        self.plan.set_runner(provisional=provisional.mark(own, in_file))
+        self.plan.set_runner(provisional=provisional_mark(own, in_file))
 
     @property
     def _former_settings(self) -> dict[str, Any]:
@@ -148,7 +153,7 @@ class Sharing:
 
     def _written_by_hand(self) -> dict[str, Any]:
         """Return the runner's settings that may override the file on purpose."""
-        if provisional.is_provisional(self._former_settings):
+        if is_provisional(self._former_settings):
             return dict(self.flags)
         return Project.of_runner(self._former_settings).recipe_settings | dict(self.flags)
 

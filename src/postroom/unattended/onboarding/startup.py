@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from postroom.checking.verify.preview.camera import find_browsers
+from postroom.checking.preview.api import find_browsers
 from postroom.core.exits import describe_exit
 from postroom.core.settings import Runner
 from postroom.programs.accounts import variables_of

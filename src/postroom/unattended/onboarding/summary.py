@@ -3,10 +3,9 @@
 from collections.abc import Sequence
 from pathlib import Path
 
+from postroom.checking.detect.api import list_names
 from postroom.checking.detect.model import PartResult, TrialOutcome, TrialVerdict
-from postroom.checking.detect.proof.account import list_names
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.testing.commands import one_line
+from postroom.checking.recipes.api import Recipe, one_line
 from postroom.core.dialog import Rows
 from postroom.core.preview import Preview
 from postroom.core.settings import Runner

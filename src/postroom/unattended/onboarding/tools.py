@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from postroom.checking.verify.recipes.recipe import Recipe, needs_of
+from postroom.checking.recipes.api import Recipe, needs_of
 from postroom.core.dialog import Rows
 from postroom.core.settings import Runner
 from postroom.programs.accounts import variables_of

@@ -16,10 +16,9 @@ from typing import Any
 
 import psutil
 
-from postroom.checking.detect.api import detect
+from postroom.checking.detect.api import TrialProgress, detect
 from postroom.checking.detect.model import Budget, TrialOutcome, TrialRequest
-from postroom.checking.detect.steps import TrialProgress
-from postroom.checking.trial_agent import TrialAgent
+from postroom.checking.setup_agent.api import TrialAgent
 from postroom.git import places
 from postroom.git.files import delete, locked
 from postroom.sandbox import child_process

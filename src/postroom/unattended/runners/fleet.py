@@ -14,12 +14,12 @@ from functools import cached_property
 from pathlib import Path
 
 from postroom.checking.detect.model import FailedTrial
-from postroom.checking.verify.recipes.project import RUNNER_SETTINGS
+from postroom.checking.recipes.api import RUNNER_SETTINGS
 from postroom.core.files import MIN_FREE_BYTES
 from postroom.core.machine import machine_id
 from postroom.core.machine_limits import NO_LIMITS, MachineLimits
+from postroom.core.macos_privacy import require_access
 from postroom.core.settings import Runner
-from postroom.git.macos_privacy import require_access
 from postroom.git.remotes import list_remotes
 from postroom.git.repository import Repository
 from postroom.programs import Account

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.checking.findings import lacks_verdict
+from postroom.checking.reporting.api import list_lines
 from postroom.checking.steps.lost_tests import list_reasons
-from postroom.checking.verify.evidence.model import lacks_verdict
-from postroom.checking.verify.reporting.summary import list_lines
 from postroom.core.check_requests import Lineage
 from postroom.core.db import Database, Transaction
 from postroom.core.repository import repository_name

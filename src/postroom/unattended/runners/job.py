@@ -6,7 +6,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal, TypedDict
 
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.files import write_atomically
 from postroom.core.work import select_fields
 from postroom.sandbox.cleanup import Marker

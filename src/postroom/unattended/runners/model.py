@@ -9,7 +9,7 @@ from typing import Annotated, Literal, NamedTuple
 
 from pydantic import ConfigDict, Field
 
-from postroom.checking.verify.evidence.model import Finding, fails_check, lacks_verdict
+from postroom.checking.findings import Finding, fails_check, lacks_verdict
 from postroom.core.checklist import Checklist
 from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.core.work import Work

@@ -7,8 +7,7 @@ from datetime import date, timedelta
 from itertools import takewhile
 from pathlib import Path
 
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.api import Project, Recipe
 from postroom.core.check_requests import Handover
 from postroom.core.db import Database, Transaction
 from postroom.core.machine_limits import limit_unpriced_tokens

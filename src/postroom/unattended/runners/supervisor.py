@@ -14,9 +14,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from postroom.checking.verify.execution.executor import FULL_DISK
 from postroom.core.address import data_folder
-from postroom.core.files import MIN_FREE_BYTES
+from postroom.core.files import FULL_DISK, MIN_FREE_BYTES
 from postroom.core.redaction import Redactor
 from postroom.core.version import call_internal, find_mismatch
 from postroom.git.files import locked

@@ -9,9 +9,9 @@ from pathlib import Path
 import httpx2
 import pytest
 
-from checking.verify.preview.studio import BLUE, RED, SERVE, WITH_LOGIN, complete, describe
+from checking.preview.studio import BLUE, RED, SERVE, WITH_LOGIN, complete, describe
 from engines import on_sqlite
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.unattended.issues.effects import DAEMON
 from postroom.unattended.issues.publishing.screenshots import ELSEWHERE
 from postroom.unattended.runners.job import RunFiles
@@ -37,7 +37,7 @@ def runs_socket(post):
 async def shop(project, hosted):
     require("bwrap")
     require("chromium")
-    server = (Path(__file__).parents[3] / "checking/verify/preview/shop.py").read_text()
+    server = (Path(__file__).parents[3] / "checking/preview/shop.py").read_text()
     hosted.commit("main", {"shop.py": server, "color": "red"})
     await project.configure(runner=RUNNER)
     return project

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import pytest
 from markdown_it import MarkdownIt
 
+from postroom.checking.findings import Finding
 from postroom.checking.review.handover import with_reply
-from postroom.checking.verify.evidence.model import Finding
 from postroom.core.markup import MAX_BODY, defuse
 from postroom.forges import description
 from postroom.unattended.issues import results

@@ -11,7 +11,7 @@ from postroom.checking.detect.agent.tool import RecipeTool
 from postroom.checking.detect.agent_protocol import AgentTurn
 from postroom.checking.detect.model import Budget, TrialOutcome
 from postroom.checking.detect.proof.prover import Prover
-from postroom.checking.verify.recipes.project import FILE, MAX_BYTES
+from postroom.checking.recipes.project import FILE, MAX_BYTES
 from postroom.core.scratch import ScratchFolder
 from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.channel import Channel, Request

@@ -9,8 +9,8 @@ from postroom.checking.detect.model import Budget, PartResult, TrialOutcome
 from postroom.checking.detect.proof.account import list_files, list_names
 from postroom.checking.detect.proof.ci_steps import name_of
 from postroom.checking.detect.proof.prover import Prover
-from postroom.checking.verify.recipes.project import FILE
-from postroom.checking.verify.recipes.project_file import render
+from postroom.checking.recipes.project import FILE
+from postroom.checking.recipes.project_file import render_project_file
 
 MAX_OUTPUT = 8000
 """Of the failed commands together. Agent programs cut a long result."""
@@ -78,7 +78,7 @@ def _list_facts(prover: Prover, guessed: TrialOutcome, known: TrialOutcome | Non
         facts.append(f"The maintainer has fixed the top-level `setup` to `{prover.steps.project.setup}`.")
     if known and prover.steps.request.depth == "proof":  # otherwise it is the first guess of `postroom verify`
         facts.append("The maintainer's present recipe falls short. Keep what is right in it:")
-        facts += [f"```toml\n{render(known.recipe.written.recipe_settings)}```", describe(known)]
+        facts += [f"```toml\n{render_project_file(known.recipe.written.recipe_settings)}```", describe(known)]
     if prover.steps.request.search == "preview":
         facts.append("The checks are proved and saved. Only the preview is wanted, so change no more than it needs.")
     if recipe := render_guess(guessed):
@@ -93,7 +93,9 @@ def _list_facts(prover: Prover, guessed: TrialOutcome, known: TrialOutcome | Non
 def render_guess(guessed: TrialOutcome) -> str:
     """Return the recipe from which the agent starts. Whatever it lacks would count as removed by the agent."""
     settings = guessed.recipe.written.recipe_settings
-    return render({name: value for name, value in settings.items() if name not in ("from_ci", "unchecked")})
+    return render_project_file(
+        {name: value for name, value in settings.items() if name not in ("from_ci", "unchecked")}
+    )
 
 
 def describe(outcome: TrialOutcome) -> str:

@@ -9,11 +9,11 @@ from postroom.checking.detect.model import TrialOutcome
 from postroom.checking.detect.outcomes import conclude
 from postroom.checking.detect.proof.base import describe_failure
 from postroom.checking.detect.proof.prover import Prover
-from postroom.checking.verify.recipes.project import FILE, Project
-from postroom.checking.verify.recipes.recipe import Recipe, needs_of
-from postroom.checking.verify.recipes.recipe_sources import with_findings
-from postroom.checking.verify.results import digest
+from postroom.checking.recipes.project import FILE, Project
+from postroom.checking.recipes.recipe import Recipe, needs_of
+from postroom.checking.recipes.resolution import with_findings
 from postroom.core.checks import Check
+from postroom.core.fingerprint import digest
 
 
 class RecipeTool:

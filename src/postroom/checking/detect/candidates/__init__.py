@@ -16,7 +16,7 @@ ECOSYSTEMS = {"node": node, "python": python, "ruby": ruby, "compiled": compiled
 _MANIFESTS = [*tasks.FILES, *(name for ecosystem in ECOSYSTEMS.values() for name in ecosystem.MANIFESTS)]
 
 
-def find(
+def find_candidates(
     folder: Path,
     *,
     root: Path,
@@ -55,4 +55,4 @@ def is_project(folder: Path, *, root: Path | None = None) -> bool:
     """Return whether a folder has a project's own manifest or test target. `root` is that of its repository."""
     root = root or folder
     has_manifest = Folder(folder, root, shutil.which).first(*_MANIFESTS)
-    return bool(has_manifest and folder.name not in python.TEST_FOLDERS and find(folder, root=root))
+    return bool(has_manifest and folder.name not in python.TEST_FOLDERS and find_candidates(folder, root=root))

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from postroom.checking.detect.candidates.folder import Folder, strings, table
 from postroom.checking.detect.model import Commands
-from postroom.checking.verify.testing import scripts
+from postroom.checking.testing import scripts
 
 MANIFESTS = ("package.json",)
 SUFFIXES = (".js", ".mjs", ".cjs", ".jsx", ".ts", ".mts", ".cts", ".tsx", ".vue", ".svelte")

@@ -4,7 +4,7 @@ import re
 
 from postroom.checking.detect.candidates import task_files
 from postroom.checking.detect.candidates.folder import Folder
-from postroom.checking.verify.testing import scripts
+from postroom.checking.testing import scripts
 
 FILES = [name for names in task_files.FILES.values() for name in names]
 _TARGETS = ("check", "test", "tests")

@@ -7,8 +7,8 @@ from postroom.checking.detect.ci import github, gitlab
 from postroom.checking.detect.ci.commands import ResolvedJob, resolve
 from postroom.checking.detect.ci.model import Notes, Unusable
 from postroom.checking.detect.ci.steps import provisions
-from postroom.checking.verify.ci_record import OTHER_CI_PATHS
-from postroom.checking.verify.testing import scripts
+from postroom.checking.recipes.ci_record import OTHER_CI_PATHS
+from postroom.checking.testing import scripts
 
 
 def read_all(root: Folder, tracked: Collection[str], notes: Notes) -> list[ResolvedJob]:

@@ -14,7 +14,7 @@ from postroom.checking.detect.ci import documents, services
 from postroom.checking.detect.ci.documents import listed, short_or_long, text, variables
 from postroom.checking.detect.ci.expressions import evaluate, fill, may_hold
 from postroom.checking.detect.ci.model import ROOT, CiJob, CiStep, Notes, Unusable
-from postroom.checking.verify.testing import scripts
+from postroom.checking.testing import scripts
 from postroom.core.checks import SERVICE_PORTS, TOOLS, Service
 
 FILES = re.compile(r"\.(github|gitea|forgejo)/workflows/[^/]+\.ya?ml")

@@ -8,7 +8,7 @@ from typing import Literal, NamedTuple
 
 from postroom.checking.detect.candidates.folder import Folder, table
 from postroom.checking.detect.ci.script_steps import list_steps
-from postroom.checking.verify.testing import scripts
+from postroom.checking.testing import scripts
 from postroom.core.shell_syntax import command_start
 
 Role = Literal["deploy", "skip", "browser", "database", "install", "file", "test", "lint", "build", "other"]

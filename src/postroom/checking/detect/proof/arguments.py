@@ -6,7 +6,7 @@ Every word counts unless it is known to be harmless, so an option that nobody ha
 import re
 
 from postroom.checking.detect.ci.roles import without_calls
-from postroom.checking.verify.testing import scripts
+from postroom.checking.testing import scripts
 from postroom.core.checks import Check
 
 RUNNER_NAMES = {"pytest", "unittest", "discover", "manage.py", "test", "--test", "jest", "vitest", "mocha"}

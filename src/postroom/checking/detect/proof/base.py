@@ -9,12 +9,12 @@ from postroom.checking.detect.journal import Circumstances
 from postroom.checking.detect.model import PartResult
 from postroom.checking.detect.parts import folder_of, overlap
 from postroom.checking.detect.steps import TrialSteps
-from postroom.checking.verify.evidence.comparison import Comparison, TreeResult
-from postroom.checking.verify.evidence.tally import Tally
-from postroom.checking.verify.execution.executor import blame_setups
-from postroom.checking.verify.model import CheckResult, Verification
-from postroom.checking.verify.recipes.project import Project
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.evidence.comparison import Comparison, TreeResult
+from postroom.checking.evidence.tally import Tally
+from postroom.checking.execution.executor import blame_setups
+from postroom.checking.model import CheckResult, Verification
+from postroom.checking.recipes.project import Project
+from postroom.checking.recipes.recipe import Recipe
 from postroom.core.checks import Check
 
 

@@ -15,8 +15,8 @@ from postroom.checking.detect.commit_folder import open_commit
 from postroom.checking.detect.parts import folder_of, is_within, overlap
 from postroom.checking.detect.proof import arguments
 from postroom.checking.detect.proof.account import Account
-from postroom.checking.verify.recipes.recipe import Recipe, is_test, reason_to_leave_out
-from postroom.checking.verify.testing import scripts
+from postroom.checking.recipes.recipe import Recipe, is_test, reason_to_leave_out
+from postroom.checking.testing import scripts
 from postroom.core.shell_syntax import find_programs
 from postroom.git.listings import Listings
 from postroom.git.repository import Git

@@ -11,14 +11,14 @@ from postroom.checking.detect.model import TrialVerdict
 from postroom.checking.detect.proof.account import list_names
 from postroom.checking.detect.proof.base import has_failed, tally_of
 from postroom.checking.detect.steps import TrialSteps
-from postroom.checking.verify import mutation
-from postroom.checking.verify.evidence.imports import Imports
-from postroom.checking.verify.execution.executor import Enclosure
-from postroom.checking.verify.model import CheckResult
-from postroom.checking.verify.recipes.recipe import Recipe, covers, essence_of
-from postroom.checking.verify.results import digest
-from postroom.checking.verify.testing.commands import without_report
+from postroom.checking.evidence import mutation
+from postroom.checking.evidence.imports import Imports
+from postroom.checking.execution.executor import Enclosure
+from postroom.checking.model import CheckResult
+from postroom.checking.recipes.recipe import Recipe, covers, essence_of
+from postroom.checking.testing.commands import without_report
 from postroom.core.checks import Check
+from postroom.core.fingerprint import digest
 from postroom.git.edits import commit_edited
 from postroom.sandbox.model import Interrupted
 

@@ -15,11 +15,11 @@ from postroom.checking.detect.proof.suite import SuiteAccountant
 from postroom.checking.detect.remedies import as_sentence
 from postroom.checking.detect.steps import TrialSteps
 from postroom.checking.detect.survey import Survey
-from postroom.checking.verify.model import CheckResult
-from postroom.checking.verify.recipes.recipe import Recipe, covers, essence_of
-from postroom.checking.verify.results import digest
-from postroom.checking.verify.testing.commands import without_report
+from postroom.checking.model import CheckResult
+from postroom.checking.recipes.recipe import Recipe, covers, essence_of
+from postroom.checking.testing.commands import without_report
 from postroom.core.checks import TOOLS, Check
+from postroom.core.fingerprint import digest
 
 
 @dataclass

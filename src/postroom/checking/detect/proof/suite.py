@@ -11,6 +11,7 @@ from posixpath import join, normpath
 from typing import NamedTuple
 
 from postroom.checking.detect import candidates
+from postroom.checking.detect.candidates import find_candidates
 from postroom.checking.detect.candidates.folder import Folder
 from postroom.checking.detect.ci.commands import Command
 from postroom.checking.detect.ci.roles import examine
@@ -18,10 +19,10 @@ from postroom.checking.detect.parts import folder_of, is_within
 from postroom.checking.detect.proof import arguments, ci_steps
 from postroom.checking.detect.proof.account import Account, list_names
 from postroom.checking.detect.survey import Survey
-from postroom.checking.verify.evidence.declarations import find_tests
-from postroom.checking.verify.evidence.files import is_mixin
-from postroom.checking.verify.evidence.tally import Tally
-from postroom.checking.verify.recipes.recipe import Recipe, reason_to_leave_out
+from postroom.checking.evidence.declarations import find_tests
+from postroom.checking.evidence.files import is_mixin
+from postroom.checking.evidence.tally import Tally
+from postroom.checking.recipes.recipe import Recipe, reason_to_leave_out
 from postroom.core.checks import Check
 
 UNEXPLAINED = "Test files that no check was seen to run, and that have no reason in `left_out`"
@@ -230,7 +231,7 @@ class SuiteAccountant:
 
 
 def _find_suggested_words(folder: Folder) -> set[str]:
-    guesses = [guess.check for guess in candidates.find(folder.path, root=folder.root)]
+    guesses = [guess.check for guess in find_candidates(folder.path, root=folder.root)]
     return arguments.words_of("\n".join(f"{guess}\n{examine(guess, folder).text}" for guess in guesses))
 
 

@@ -5,8 +5,8 @@ import re
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from postroom.checking.local_copy.templates import choose_name
 from postroom.git.repository import Git, Repository
+from postroom.provisioning.templates import choose_name
 from postroom.terminal.checker.bases import DefaultBranch
 from postroom.terminal.worktrees.provenance import AGENT_FILE, WorktreeRecord, read_records
 from postroom.terminal.worktrees.worktree import BRANCH_PREFIX, is_abandoned, list_worktrees

@@ -6,16 +6,16 @@ from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from postroom.checking.local_copy.databases.addresses import find_addresses
-from postroom.checking.local_copy.databases.copies import Ledger, open_session
-from postroom.checking.local_copy.folder import list_local_folders
-from postroom.checking.local_copy.ports import release_ports
-from postroom.checking.local_copy.settings import list_settings
+from postroom.checking.local_copy import expiry
+from postroom.checking.local_copy.api import list_local_folders
 from postroom.core.file_locks import exclusively
 from postroom.core.files import MIN_FREE_BYTES, write_atomically
-from postroom.git import local_copies
 from postroom.git.files import Busy, delete, locked
 from postroom.git.repository import GitError, Repository
+from postroom.provisioning.databases.addresses import find_addresses
+from postroom.provisioning.databases.copies import Ledger, open_session
+from postroom.provisioning.ports import release_ports
+from postroom.provisioning.settings import list_settings
 from postroom.terminal.checker.claims import ClaimLog
 from postroom.terminal.team.cleaning.inventory import AgentPlace
 from postroom.terminal.team.cleaning.survey import REMOVED_COMMITS, Leftover, Survey, read_removed_commits, survey_clone
@@ -63,7 +63,7 @@ def free_space(clone: Repository, data: Path) -> list[Path]:
     for record in read_records(clone).values():
         for copy in filter(is_full, list_local_folders(data, Path(record.folder))):
             with suppress(Busy), locked(copy, timeout_s=0):  # a check is running there
-                local_copies.empty(copy)
+                expiry.empty(copy)
                 emptied.append(copy)
     return emptied
 
@@ -127,7 +127,7 @@ class _Removal:
             git("update-ref", "-d", leftover.name, leftover.commit)
         elif leftover.kind == "copy":
             with locked(Path(leftover.name), timeout_s=COPY_TIMEOUT_S):
-                local_copies.empty(Path(leftover.name))
+                expiry.empty(Path(leftover.name))
         elif leftover.kind == "database":
             self._drop_database(self._places[leftover.agent], leftover.name)
         else:

@@ -9,9 +9,9 @@ from pathlib import Path
 from typing import Literal
 from urllib.parse import unquote
 
-from postroom.checking.local_copy.databases.copies import Ledger
-from postroom.checking.local_copy.folder import list_local_folders
+from postroom.checking.local_copy.api import list_local_folders
 from postroom.git.repository import Repository
+from postroom.provisioning.databases.copies import Ledger
 from postroom.terminal.checker.bases import BASES, HANDED_OVER, KEPT, ref_of
 from postroom.terminal.checker.claims import ClaimLog
 from postroom.terminal.team.cleaning.inventory import AgentPlace, list_places

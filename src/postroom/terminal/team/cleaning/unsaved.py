@@ -4,11 +4,11 @@ import os
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from postroom.checking.verify.environment.installed import list_ignored
 from postroom.git.limits import some_of
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository
 from postroom.git.uncommitted import commit_work
+from postroom.provisioning.installed import list_ignored
 from postroom.terminal.worktrees.provenance import UNFINISHED_FILE, list_own_files, list_submodules, read_times
 
 _OPERATIONS = {

@@ -1,6 +1,6 @@
 """Postroom's own words in a task: where the result will appear, and the ways to end."""
 
-from postroom.checking.review.task import FORM
+from postroom.checking.review.answer import ANSWER_FORM
 from postroom.unattended.issues.model import FEEDBACK, REPAIR, PushMode, Record, Work
 
 _NEW_COMMENTS = "New comments reach you automatically, as messages from postroom, and are part of the task."
@@ -21,7 +21,7 @@ _RULES = (
     "repository's AGENTS.md, or to its CLAUDE.md if it has only that file. Postroom keeps no memory of it."
 )
 FOR_REVIEW = f"""\
-You are reviewing a pull request. Give your answer to `complete`, as a result of this form: {FORM}
+You are reviewing a pull request. Give your answer to `complete`, as a result of this form: {ANSWER_FORM}
 Postroom posts the remarks on their lines, and its own report below your summary. If a check fails, explain why."""
 
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum, auto
 
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.fields import Time
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.runners.model import read_findings

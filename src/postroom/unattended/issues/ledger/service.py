@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.auth.model import Caller
 from postroom.core.text import clean
 from postroom.errors import Conflict, Invalid, NotFound

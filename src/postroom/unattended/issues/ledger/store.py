@@ -7,7 +7,7 @@ from pathlib import PurePath
 
 from pydantic_core import to_json
 
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.db import Database, Transaction
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo

@@ -4,9 +4,8 @@ import dataclasses
 from collections.abc import Mapping, Sequence
 from pathlib import PurePosixPath
 
-from postroom.checking.verify.evidence.model import VERDICTS, Finding, lacks_verdict
-from postroom.checking.verify.reporting.markdown import render
-from postroom.checking.verify.reporting.summary import MARKS
+from postroom.checking.findings import VERDICTS, Finding, lacks_verdict
+from postroom.checking.reporting.api import MARKS, render_markdown
 from postroom.core.markup import code_span
 from postroom.forges.description import END, START
 from postroom.forges.model import Record
@@ -60,7 +59,7 @@ class Block(Record):
     def to_markdown(self, links: Mapping[str, str] | None = None, problem: str = "") -> str:
         """Return the evidence between its markers. The arguments are those of `screenshots.section`."""
         section = screenshots.section(self.findings, links, problem)
-        report = render(
+        report = render_markdown(
             self.findings, commit=self.commit, more_lines=self.lines, section=section, more_details=self.details
         )
         return f"{START}\n\n{report}\n\n{END}"

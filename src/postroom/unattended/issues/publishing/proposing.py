@@ -8,7 +8,7 @@ from contextlib import suppress
 from pathlib import PurePath
 from typing import NamedTuple
 
-from postroom.checking.verify.evidence.model import PAGES
+from postroom.checking.findings import PAGES
 from postroom.core.markup import inert, inert_line, with_marker
 from postroom.forges import description
 from postroom.forges.accounts import has_bot_name, has_name

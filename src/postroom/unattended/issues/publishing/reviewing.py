@@ -5,9 +5,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from postroom.checking.verify.evidence.model import Finding, is_unchecked
-from postroom.checking.verify.reporting.markdown import fold, render
-from postroom.checking.verify.reporting.summary import MARKS
+from postroom.checking.findings import Finding, is_unchecked
+from postroom.checking.reporting.api import MARKS, fold, render_markdown
 from postroom.core.markup import MAX_BODY, clip, code_block, code_span, prose
 from postroom.forges.accounts import handle
 from postroom.forges.model import NewLineComment, NewReview, PullRequest
@@ -78,7 +77,7 @@ async def _offer_fixes(work: DoneWork, record: Record, pull: PullRequest) -> str
 
 def _explain_unchecked(work: DoneWork, pull: PullRequest) -> Publication:
     """Post the report of a change that could not be set up, and for which no agent was started."""
-    report = render(work.run.evidence, commit=str(work.run.commit))
+    report = render_markdown(work.run.evidence, commit=str(work.run.commit))
     hosts = dict.fromkeys(host for finding in work.run.evidence for host in finding.closed_registries)
     command = code_span(f"{command_to_agree('', hosts)} {pull.number} --review")
     text = f"{report}\n\nNo agent has reviewed it. If you trust the change, run this in your clone: {command}"

@@ -6,7 +6,7 @@ so that no upload comes before a hold, and no failure of one costs the pull requ
 
 from collections.abc import Mapping, Sequence
 
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.markup import code_span
 
 ELSEWHERE = "The screenshots are on Postroom's page of this issue"

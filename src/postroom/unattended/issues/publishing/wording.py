@@ -3,7 +3,7 @@
 import shlex
 from collections.abc import Sequence
 
-from postroom.checking.verify.reporting.markdown import fold
+from postroom.checking.reporting.api import fold
 from postroom.core.markup import clip, code_block, code_span, prose, quote
 from postroom.queue.todos.model import Todo
 from postroom.unattended.issues.effects import Message

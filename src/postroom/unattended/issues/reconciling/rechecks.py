@@ -8,7 +8,7 @@ import asyncio
 import logging
 from dataclasses import asdict, dataclass, replace
 
-from postroom.checking.verify.evidence.model import ABOUT_PLAN, PAGES, REVIEWS, Finding, list_requirements, with_review
+from postroom.checking.findings import ABOUT_PLAN, PAGES, REVIEWS, Finding, list_requirements, with_review
 from postroom.core.db import Database
 from postroom.core.db.tasks import logging_errors
 from postroom.core.settings import Runner

@@ -5,8 +5,8 @@ from dataclasses import asdict
 from pydantic_core import to_json
 
 from postroom.checking.detect.model import FailedTrial
+from postroom.checking.findings import fails_check
 from postroom.checking.review.answer import read_result
-from postroom.checking.verify.evidence.model import fails_check
 from postroom.core.auth.model import Caller, RunScope
 from postroom.core.work import Work
 from postroom.errors import Conflict, Forbidden, Invalid, PostroomError

@@ -5,11 +5,16 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from postroom.checking.detect.model import FailedTrial
-from postroom.checking.verify.ci_record import CiChange, CiProofs
-from postroom.checking.verify.recipes.project import FILE, BrokenProject
-from postroom.checking.verify.recipes.provisional import is_provisional
-from postroom.checking.verify.recipes.recipe import Recipe, needs_of
-from postroom.checking.verify.recipes.recipe_sources import read_recipe
+from postroom.checking.recipes.api import (
+    FILE,
+    BrokenProject,
+    CiChange,
+    CiProofs,
+    Recipe,
+    is_provisional,
+    needs_of,
+    read_recipe,
+)
 from postroom.core.checks import TOOLS
 from postroom.core.settings import Runner
 from postroom.git.repository import Git

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from postroom.checking.detect.model import Commands
-from postroom.checking.verify.recipes.project import RUNNER_SETTINGS
+from postroom.checking.recipes.api import RUNNER_SETTINGS
 from postroom.core.checks import as_table
 from postroom.core.settings import Runner
 from postroom.programs.variants import program_of

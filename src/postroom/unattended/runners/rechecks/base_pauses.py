@@ -5,7 +5,7 @@ import logging
 import time
 from typing import NamedTuple
 
-from postroom.checking.verify.evidence.model import Base
+from postroom.checking.findings import Base
 from postroom.core.auth.model import Caller
 from postroom.core.db.tasks import logging_errors
 from postroom.core.settings import Runner

@@ -6,10 +6,9 @@ It reads one line of JSON, and ends early when its input is closed, as by the da
 import sys
 from contextlib import suppress
 
-from postroom.checking.detect.api import detect
+from postroom.checking.detect.api import TrialProgress, detect
 from postroom.checking.detect.model import TrialRequest
-from postroom.checking.detect.steps import TrialProgress
-from postroom.checking.verify.results import digest
+from postroom.core.fingerprint import digest
 from postroom.git.files import delete
 from postroom.sandbox import child_process
 from postroom.sandbox.cleanup import end_processes

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Any
 
-from postroom.checking.verify.evidence.model import Base, Finding
+from postroom.checking.findings import Base, Finding
 from postroom.sandbox.config import Environment
 from postroom.unattended.runners.job import RunnerConfig
 

@@ -9,18 +9,23 @@ from contextlib import contextmanager
 from dataclasses import asdict, replace
 from pathlib import Path
 
+from postroom.checking.change.api import (
+    Results,
+    Verification,
+    Verifier,
+    build_verifier,
+    check_base,
+    check_change,
+    find_breakage,
+    require_isolation,
+    try_merge,
+)
 from postroom.checking.detect.omissions import with_omissions
-from postroom.checking.steps.requirements import confirm
-from postroom.checking.verify.api import build_verifier, require_isolation
-from postroom.checking.verify.base_health import check_base, find_breakage
-from postroom.checking.verify.change_check import check_change, try_merge
-from postroom.checking.verify.evidence.model import Base, Finding
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.model import Verification
-from postroom.checking.verify.preview import pairs
-from postroom.checking.verify.recipes.project import BrokenProject
-from postroom.checking.verify.recipes.recipe_sources import read_recipe
-from postroom.checking.verify.results import Results, digest
+from postroom.checking.findings import Base, Finding
+from postroom.checking.preview.api import compare_pages
+from postroom.checking.recipes.api import BrokenProject, read_recipe
+from postroom.checking.steps.api import confirm
+from postroom.core.fingerprint import digest
 from postroom.core.redaction import Redactor
 from postroom.core.requirement_results import RequirementResult
 from postroom.git import remotes
@@ -139,7 +144,7 @@ class Recheck(RecheckJob):
         with files.log.open("ab", buffering=0) as log:
             shell = replace(verifier.shell, log=Journal(self.config.runner, verifier.shell.redactor, log, timeline))
             verifier = replace(verifier, shell=shell)
-            findings = pairs.compare(verifier, request.commit, fork, request.pages, files.screenshots)
+            findings = compare_pages(verifier, request.commit, fork, request.pages, files.screenshots)
         return RecheckResult(findings=findings)
 
 

@@ -12,7 +12,7 @@ from tempfile import TemporaryFile
 from pydantic import TypeAdapter
 from pydantic_core import to_json
 
-from postroom.checking.verify.evidence.model import Finding
+from postroom.checking.findings import Finding
 from postroom.core.db import Transaction
 from postroom.core.settings import Runner
 from postroom.programs.personal.server_variables import reserve_for_servers

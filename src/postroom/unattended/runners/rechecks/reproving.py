@@ -7,11 +7,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import asdict, replace
 
-from postroom.checking.verify.ci_record import CiProofs
-from postroom.checking.verify.recipes.project import BrokenProject
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.recipes.recipe_sources import read_recipe
-from postroom.checking.verify.results import KEEP_FAILURE_S
+from postroom.checking.recipes.api import RETRY_PROOF_S, BrokenProject, CiProofs, Recipe, read_recipe
 from postroom.core.settings import Runner
 from postroom.errors import Unavailable
 from postroom.git import remotes
@@ -71,7 +67,7 @@ class Reprover:
                 "postroom.unattended.runners.rechecks.proof_process", request, lambda: self._may_prove(runner)
             )
         if process and process.returncode:
-            self._retry_at[runner.name] = time.monotonic() + KEEP_FAILURE_S
+            self._retry_at[runner.name] = time.monotonic() + RETRY_PROOF_S
         member.gaps = await asyncio.to_thread(find_gaps, runner, self._scheduler.data)
 
     def _may_prove(self, runner: Runner) -> bool:

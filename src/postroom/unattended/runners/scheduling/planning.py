@@ -7,8 +7,8 @@ from dataclasses import asdict, fields, replace
 from itertools import takewhile
 from pathlib import Path
 
+from postroom.checking.findings import PAGES, Finding
 from postroom.checking.steps.lost_tests import list_reasons
-from postroom.checking.verify.evidence.model import PAGES, Finding
 from postroom.core.auth.service import new_token
 from postroom.core.ids import new_id
 from postroom.core.requirement_results import RequirementResult

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from postroom.checking.verify.evidence.model import list_requirements
+from postroom.checking.findings import list_requirements
 from postroom.core.checklist import Checklist
 from postroom.core.requirement_results import RequirementResult
 from postroom.core.requirements import Requirement, RequirementList

@@ -3,10 +3,8 @@
 import time
 from collections.abc import Callable, Collection, Sequence
 
-from postroom.checking.verify.environment.inputs import CLOCK_TICK_S
-from postroom.checking.verify.execution.executor import run_setups
-from postroom.checking.verify.model import CheckResult
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.change.api import CLOCK_TICK_S, CheckResult, run_setups
+from postroom.checking.recipes.api import Recipe
 from postroom.git.listings import Listings
 from postroom.git.repository import Git
 from postroom.sandbox.shell import Shell

@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
-from postroom.checking.verify.evidence.model import Base, Finding
-from postroom.checking.verify.reporting.text import render
+from postroom.checking.findings import Base, Finding
+from postroom.checking.reporting.api import render_text
 from postroom.core.markdown import fenced
 
 
@@ -11,5 +11,5 @@ def describe_report(findings: Sequence[Finding], commit: str, base: Base) -> str
     return (
         f"\n## Postroom's report on the pull request\n\nIt forks from `{base.name}` at {base.commit:.12}: "
         f"`git diff {base.commit:.12} {commit:.12}` shows its changes.\n\n"
-        f"{fenced(render(findings, commit=commit[:7], verbose=True))}\n"
+        f"{fenced(render_text(findings, commit=commit[:7], verbose=True))}\n"
     )

@@ -5,16 +5,21 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.checking.verify.change_check import ChangeToCheck, CheckedChange, instruments_for
-from postroom.checking.verify.environment.check_workspace import HOME, CheckWorkspace
-from postroom.checking.verify.evidence.model import Base, Finding
-from postroom.checking.verify.execution.executor import Instruments
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.model import Verification
-from postroom.checking.verify.plan.alongside import gathering_alongside
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.reporting.advice import advise
-from postroom.checking.verify.results import Results
+from postroom.checking.change.api import (
+    HOME,
+    ChangeToCheck,
+    CheckedChange,
+    CheckWorkspace,
+    Instruments,
+    Results,
+    Verification,
+    Verifier,
+    gathering_alongside,
+    instruments_for,
+)
+from postroom.checking.findings import Base, Finding
+from postroom.checking.recipes.api import Recipe
+from postroom.checking.reporting.api import advise
 from postroom.git.files import delete
 from postroom.sandbox.isolation import Contacts
 from postroom.sandbox.shell import Shell
@@ -163,7 +168,7 @@ class RunChecks:
 
     def take_screenshots(self, commit: str, paths: Sequence[str]) -> None:
         """Add screenshots to the evidence. Our own pull request gets them once it is open."""
-        from postroom.checking.verify.preview import pairs  # few runs need it
+        from postroom.checking.preview.api import compare_pages  # few runs need it
 
         observations = self._journal.observations
         observations.phase = "evidence"
@@ -174,7 +179,7 @@ class RunChecks:
             paths = list(dict.fromkeys(map(self._journal.redactor.text, paths)))
             findings = [Finding("pages_pending", paths, len(paths), base=base.name, commit=base.commit)]
         else:
-            findings = pairs.compare(self._verifier, commit, base, paths, job.files.screenshots)
+            findings = compare_pages(self._verifier, commit, base, paths, job.files.screenshots)
         observations.evidence = [*observations.evidence, *findings]
 
     def caused_by_agent(self, commit: str, findings: Sequence[Finding]) -> list[Finding]:

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.api import Recipe
 from postroom.core.caller import REPEAT_VARIABLE
 from postroom.programs import Parser, Program, ProgramResult, TroubleKind, Usage
 from postroom.programs.turn import Turn, TurnRequest, take_turn

@@ -9,7 +9,7 @@ from pathlib import Path, PurePosixPath
 from posixpath import join
 from urllib.parse import unquote, urlsplit
 
-from postroom.checking.verify.recipes.recipe import Recipe, needs_of
+from postroom.checking.recipes.api import Recipe, needs_of
 from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.shell import Shell
 

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from postroom.checking.findings import LOST_TESTS, Finding
 from postroom.checking.leaks import Search
+from postroom.checking.reporting.api import ADVICE
 from postroom.checking.steps.lost_tests import is_named
-from postroom.checking.verify.evidence.model import LOST_TESTS, Finding
-from postroom.checking.verify.reporting.advice import ADVICE
 from postroom.git.repository import Repository
 from postroom.unattended.runners.job import Job
 from postroom.unattended.runners.supervision.journal import Journal

@@ -8,9 +8,8 @@ from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property
 
-from postroom.checking.verify.evidence.model import Finding
-from postroom.checking.verify.reporting.advice import IS_DATA, advise
-from postroom.checking.verify.reporting.text import render
+from postroom.checking.findings import Finding
+from postroom.checking.reporting.api import IS_DATA, advise, render_text
 from postroom.sandbox.cleanup import beside_command, end_processes
 from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.shell import Shell
@@ -133,7 +132,7 @@ class InterimReports:
             return WorkReport(state="unchecked", text=f"Your files could not be checked: {reason}")
 
     def _photograph(self, commit: str, pages: list[str]) -> WorkReport:
-        from postroom.checking.verify.preview.camera import photograph  # few runs need it
+        from postroom.checking.preview.api import photograph  # few runs need it
 
         verifier = replace(self._run.verifier, shell=self._shell)
         session = photograph(verifier, commit, list(dict.fromkeys(pages)))
@@ -167,7 +166,7 @@ class InterimReports:
                 advice.append(_EXCUSED)
         if verified.needs_target:
             advice.append(f"{verified.needs_target} {_TARGET_FOLLOWS}")
-        report = render(evidence, commit=commit[:7], verbose=bool(verified.objection), all_notes=True)
+        report = render_text(evidence, commit=commit[:7], verbose=bool(verified.objection), all_notes=True)
         text = "\n\n".join(filter(None, [IS_DATA, *advice, report]))
         if len(text) > MAX_REPORT:
             text = f"{text[:MAX_REPORT]}\n[cut: run the checks yourself for their whole output]"

@@ -4,9 +4,8 @@ import threading
 from contextlib import suppress
 from dataclasses import replace
 
-from postroom.checking.verify.base_health import check_base
-from postroom.checking.verify.evidence.model import Base
-from postroom.checking.verify.execution.verifier import Verifier
+from postroom.checking.change.api import Verifier, check_base
+from postroom.checking.findings import Base
 from postroom.sandbox.model import Interrupted
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.workspaces.workspace import Prepared

@@ -21,7 +21,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.api import Recipe
 from postroom.programs import Invocation, Program
 from postroom.programs.turn import profile_for
 from postroom.sandbox.model import ExecuteRequest, Interrupted, Limits, Log, Observer

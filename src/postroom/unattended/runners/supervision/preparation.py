@@ -5,15 +5,10 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from postroom.checking.change.api import CheckResult, Verifier, check_base, find_breakage, versions_of
 from postroom.checking.detect.omissions import with_omissions
-from postroom.checking.verify.base_health import check_base, find_breakage
-from postroom.checking.verify.environment.conditions import versions_of
-from postroom.checking.verify.evidence.model import Base
-from postroom.checking.verify.execution.verifier import Verifier
-from postroom.checking.verify.model import CheckResult
-from postroom.checking.verify.recipes.project import BrokenProject
-from postroom.checking.verify.recipes.recipe import Recipe, needs_of
-from postroom.checking.verify.recipes.recipe_sources import read_recipe
+from postroom.checking.findings import Base
+from postroom.checking.recipes.api import BrokenProject, Recipe, needs_of, read_recipe
 from postroom.git import remotes
 from postroom.programs import Program
 from postroom.sandbox.config import Environment

@@ -2,8 +2,7 @@
 
 import shlex
 
-from postroom.checking.verify.recipes.recipe import Recipe
-from postroom.checking.verify.testing.commands import without_report
+from postroom.checking.recipes.api import Recipe, without_report
 from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
 from postroom.core.checks import port_of
 from postroom.core.preview import Preview

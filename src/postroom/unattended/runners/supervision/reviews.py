@@ -1,10 +1,8 @@
 """The review of a pull request by a run's agent. `work_review.py` has the review of a run's own work."""
 
-from postroom.checking.review import findings, task
+from postroom.checking.findings import with_review
 from postroom.checking.review.answer import Remark, read_message
-from postroom.checking.review.reproduction import Reproducer
-from postroom.checking.review.session import ReviewSession
-from postroom.checking.verify.evidence.model import with_review
+from postroom.checking.review.api import Reproducer, ReviewSession, describe_earlier, failed_review
 from postroom.unattended.runners.job import Directive, Job
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.supervision.preparation import PreparedRun, insert_rules
@@ -20,7 +18,7 @@ class PullRequestReview:
         reproducer = Reproducer(run.checks.checked(run.prepared.commit), run.verifier)
         self.session = ReviewSession(reproducer, run.shell, job.task.open_findings)
         rules = self.session.list_rules()
-        earlier = task.describe_earlier(self.session.earlier)
+        earlier = describe_earlier(self.session.earlier)
         run.prompt = insert_rules(run.prompt, rules) + earlier
         run.news = insert_rules(run.news, rules) + earlier
 
@@ -35,6 +33,6 @@ class PullRequestReview:
         confirmation = self.session.confirm(remarks)
         new = confirmation.findings if directive.outcome or answer else self.session.salvage()
         if failure:
-            new.append(findings.of_failure(failure))
+            new.append(failed_review(failure))
         self._observations.evidence = with_review(self._report, [*self.session.earlier, *new])
         return ["Call `complete` again.", confirmation.feedback] if confirmation.feedback else []

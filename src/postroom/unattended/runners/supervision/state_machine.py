@@ -14,8 +14,8 @@ A plan ends the run after its turn. If a person has taken the run over, PersonTu
 import math
 from dataclasses import dataclass, replace
 
-from postroom.checking.verify.causes import find_cause
 from postroom.programs import TroubleKind
+from postroom.sandbox.causes import find_cause
 from postroom.unattended.runners.job import Directive, Job, base_holder_of
 from postroom.unattended.runners.supervision.feedback import (
     FAILING_BASE,

@@ -4,14 +4,23 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from postroom.checking.steps.check import StepResult, check_step, find_failure
+from postroom.checking.findings import Base, Finding
+from postroom.checking.outcome import Outcome
+from postroom.checking.steps.api import (
+    Completion,
+    Judgement,
+    Step,
+    StepResult,
+    check_step,
+    find_contained,
+    find_failure,
+    find_plan_base,
+    find_present,
+    judge_step,
+    list_claims,
+    read_step,
+)
 from postroom.checking.steps.lost_tests import list_reasons
-from postroom.checking.steps.requirements import list_claims
-from postroom.checking.steps.step import Step, find_plan_base, read_step
-from postroom.checking.steps.verdict import Completion, Judgement, judge_step
-from postroom.checking.verify.earlier.steps import find_contained, find_present
-from postroom.checking.verify.evidence.model import Base, Finding
-from postroom.checking.verify.outcome import Outcome
 from postroom.core.check_requests import Handover, Lineage
 from postroom.core.repository import repository_name
 from postroom.core.requirement_results import Answers, RequirementResult

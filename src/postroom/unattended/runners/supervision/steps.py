@@ -4,11 +4,11 @@ import os
 from contextlib import ExitStack, closing
 from dataclasses import replace
 
-from postroom.checking.review.task import describe_diff
-from postroom.checking.steps.verdict import list_failures
-from postroom.checking.verify.base_health import find_breakage
-from postroom.checking.verify.evidence.model import is_unchecked
-from postroom.checking.verify.results import digest
+from postroom.checking.change.api import find_breakage
+from postroom.checking.findings import is_unchecked
+from postroom.checking.review.api import describe_diff
+from postroom.checking.steps.api import list_failures
+from postroom.core.fingerprint import digest
 from postroom.programs import ProgramResult, TroubleKind, program_for
 from postroom.programs.turn import Turn
 from postroom.sandbox.config import Environment

@@ -3,8 +3,8 @@
 from collections.abc import Callable, Sequence
 from functools import cached_property
 
-from postroom.checking.verify.change_check import ChangeToCheck, try_merge
-from postroom.checking.verify.evidence.model import Base, Finding
+from postroom.checking.change.api import ChangeToCheck, try_merge
+from postroom.checking.findings import Base, Finding
 from postroom.git import remotes
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox.shell import Shell

@@ -5,10 +5,19 @@ from contextlib import suppress
 from dataclasses import replace
 
 from postroom.checking.detect.model import Budget
-from postroom.checking.review import findings, handover, task
-from postroom.checking.review.reproduction import Reproducer
-from postroom.checking.review.reviewer import Reviewer, reviewing_program
-from postroom.checking.verify.evidence.model import FAILING_REVIEW_TESTS, REVIEWS, Finding, fails_check, with_review
+from postroom.checking.findings import FAILING_REVIEW_TESTS, REVIEWS, Finding, fails_check, with_review
+from postroom.checking.review.api import (
+    HOW_TO_ANSWER,
+    Reproducer,
+    Reviewer,
+    describe_change,
+    describe_for_author,
+    failed_review,
+    list_forgotten_tests,
+    recheck_findings,
+    reviewing_program,
+    with_reply,
+)
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.merging import merge_commit
 from postroom.git.repository import GitError
@@ -74,7 +83,7 @@ class WorkReview:
         tests = []
         with suppress(OSError):  # the checks get the same error, and report it
             untested = None if is_own else old
-            tests = handover.list_forgotten_tests(review.findings, run.verifier, old=untested, new=new)
+            tests = list_forgotten_tests(review.findings, run.verifier, old=untested, new=new)
             for test in tests:
                 UntrustedFolder(self._workspace.folder).write(test.path, test.source.encode())
         return bool(tests)
@@ -87,7 +96,7 @@ class WorkReview:
             self._ask_reviewer(run, description)
             news = list(filter(_is_news, self._review.findings))
         self._repeat_tests(run)
-        answered = [handover.with_reply(finding, description) for finding in self._review.findings]
+        answered = [with_reply(finding, description) for finding in self._review.findings]
         self._review = replace(self._review, findings=answered)
         self._record(run)
         return _address_author(_NEW, news)
@@ -108,7 +117,7 @@ class WorkReview:
         tree = self._git.tree_of(self._commit)
         if self._review.findings and tree != self._review.tested_tree:
             reproducer = Reproducer(run.checks.checked(self._commit), run.verifier)
-            current = findings.repeat(self._review.findings, reproducer)
+            current = recheck_findings(self._review.findings, reproducer)
             self._review = replace(self._review, findings=current, tested_tree=tree)
 
     def _record(self, run: PreparedRun) -> None:
@@ -167,8 +176,8 @@ class WorkReview:
             with self._journal.timeline.step("the reviewer's turn"):
                 result = reviewer.review(reproducer, shell, material, earlier=earlier)
         except OSError as error:
-            failure = findings.of_failure(reproducer.verifier.sanitize(str(error)))
-            result = [*findings.repeat(earlier, reproducer), failure]
+            failure = failed_review(reproducer.verifier.sanitize(str(error)))
+            result = [*recheck_findings(earlier, reproducer), failure]
         self._conversation.add_usage(reviewer.usage)
         has_failed = any(finding.kind == "review_unobserved" for finding in result)
         self._review = Review(
@@ -182,7 +191,7 @@ class WorkReview:
         if job.task.pull_description:
             description = f"{job.task.pull_description}\n\nThe author says about this update:\n\n{description}"
         fork = self._find_fork(run)
-        change = task.describe_change(self._git, fork, self._commit, description, reviewed=self._find_reviewed(fork))
+        change = describe_change(self._git, fork, self._commit, description, reviewed=self._find_reviewed(fork))
         after_rules = job.task.prompt.partition(TASK_FOLLOWS)[2]
         return change + _AUTHORS_TASK + after_rules.partition("\n")[2] + job.task.history
 
@@ -195,5 +204,5 @@ def _address_author(heading: str, remarks: list[Finding]) -> list[str]:
     if not remarks:
         return []
     if any(finding.test_source for finding in remarks):
-        heading += f" {handover.ADVICE}"
-    return [heading, *map(handover.describe_for_author, remarks)]
+        heading += f" {HOW_TO_ANSWER}"
+    return [heading, *map(describe_for_author, remarks)]

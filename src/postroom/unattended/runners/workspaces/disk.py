@@ -12,7 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from postroom.checking.verify.recipes.recipe import Recipe
+from postroom.checking.recipes.api import Recipe
 from postroom.core.files import MIN_FREE_BYTES, write_atomically
 from postroom.git import places
 from postroom.git.files import Busy, delete, locked, size

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from postroom.checking.leaks import Leak, Search
+from postroom.checking.steps.commits import list_step_commits
 from postroom.core.listing import some_of
 from postroom.core.work import Work
 from postroom.forges.errors import ForgeError, Rejected, Temporary
@@ -14,7 +15,6 @@ from postroom.forges.forge import Forge
 from postroom.git import lfs, objects
 from postroom.git.authorship import Authorship, Committer
 from postroom.git.heads import Heads, Rewritten
-from postroom.git.plan_result import list_step_commits
 from postroom.git.repository import GitError, Repository
 from postroom.unattended.runners.model import Run
 from postroom.unattended.runners.workspaces import rewrites

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
-from postroom.checking.verify.environment.setups import has_manifest
+from postroom.checking.manifests import has_manifest
 from postroom.git import copies
 from postroom.git.clone import Clone
 from postroom.git.generated import is_environment, untouched

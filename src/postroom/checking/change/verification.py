@@ -1,0 +1,177 @@
+"""Check a change between two commits of a repository, without a daemon, a runner or an agent program."""
+
+import os
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+from postroom.checking.change.alongside import gathering_alongside
+from postroom.checking.change.check import ChangeToCheck, CheckedChange, check_change, merge_change
+from postroom.checking.change.report import ChangeReport
+from postroom.checking.execution.results import Results
+from postroom.checking.execution.verifier import Verifier
+from postroom.checking.findings import Base
+from postroom.checking.recipes.project import FILE, BrokenProject, Project
+from postroom.checking.recipes.recipe import Recipe, needs_of
+from postroom.checking.workspaces.check_workspace import HOME, CheckWorkspace
+from postroom.core.fingerprint import digest
+from postroom.core.redaction import Redactor
+from postroom.git import partial, places
+from postroom.git.copies import check_copy_paths
+from postroom.git.files import locked
+from postroom.git.repository import GitError, Repository
+from postroom.sandbox import secret_files
+from postroom.sandbox.config import Environment, SandboxConfig
+from postroom.sandbox.isolation import Unavailable
+from postroom.sandbox.kinds import isolation_for
+from postroom.sandbox.model import Log
+from postroom.sandbox.shell import Shell
+from postroom.sandbox.wrapper import SHARED_SOCKET
+
+
+def verify(
+    config: SandboxConfig,
+    *,
+    base: str | Base,
+    head: str,
+    merge: bool = False,
+    recipe: Recipe | None = None,
+    environment: Environment | None = None,
+    log: Log | None = None,
+    quarantine: str = "",
+) -> ChangeReport:
+    """Check the revision `head` in a clean checkout, and compare it with the commit where it forks from `base`.
+
+    With `merge`, check its merge into `base` instead, and compare that with the tip of `base`, or raise MergeConflict.
+
+    With the name of a `quarantine`, such as its branch, the change gets what a fork's code gets, and its setup serves
+    only later calls with that name.
+
+    The recipe defaults to the base's `.postroom.toml`, and the variables to those of this process. The repository's
+    branches, index and files stay as they are. Raise OSError with the reason if the change cannot be checked.
+    """
+    environment = environment or Environment(variables=dict(os.environ), secrets={})
+    with open_change(
+        config,
+        base=base,
+        head=head,
+        merge=merge,
+        recipe=recipe,
+        environment=environment,
+        log=log or Log(),
+        quarantine=quarantine,
+    ) as checked:
+        if unmet := checked.verification.unmet:
+            raise Unavailable(unmet.reason)
+        return checked.examine().report()
+
+
+@contextmanager
+def open_change(
+    config: SandboxConfig,
+    *,
+    base: str | Base,
+    head: str,
+    merge: bool,
+    recipe: Recipe | None,
+    environment: Environment,
+    log: Log,
+    quarantine: str,
+) -> Iterator[CheckedChange]:
+    """Run the checks as `verify` does, and yield their results while the workspace is still locked."""
+    git = Repository(config.repository, **environment.fetch_variables)
+    base_commit, base = base if isinstance(base, Base) else (_resolve(git, base), base)
+    commit = _resolve(git, head)
+    fork = Base(git.query("merge-base", base_commit, commit), base)
+    if not fork.commit:
+        raise GitError(f"{head} and {base} have no common ancestor")
+    partial.complete(git, base=base_commit, tips=[commit, fork.commit])
+
+    recipe = recipe or Recipe.of(Project.read(git, base_commit), base=base_commit)
+    if not recipe.checks:
+        raise BrokenProject(f"there is no check to run; name one in {FILE} on {base}")
+    recipe.require_directories(git, base_commit)
+
+    with open_verifier(
+        config, recipe, base=base_commit, environment=environment, log=log, quarantine=quarantine
+    ) as verifier:
+        verifier.shell.redactor.learn(secret_files.read(git, copied=[], commits=[commit], warnings=[]))
+        for entry in recipe.entries:
+            verifier.shell.require(needs_of(entry))
+        if merge and (fork.commit != commit or commit == base_commit):
+            change = merge_change(git, verifier.shell, commit, Base(base_commit, base), revision=base)
+        else:
+            change = ChangeToCheck(commit, fork)
+        with gathering_alongside(verifier, change):
+            checked = check_change(verifier, change)
+        if checked.verification.failures:
+            require_isolation(verifier)
+        yield checked
+
+
+@contextmanager
+def open_verifier(
+    config: SandboxConfig, recipe: Recipe, *, base: str, environment: Environment, log: Log, quarantine: str = ""
+) -> Iterator[Verifier]:
+    """Lock the repository's check workspace, which stays warm between calls. `base` is the last trusted commit."""
+    with lock_workspace(config, is_quarantined=bool(quarantine)) as place:
+        folder = place / digest(quarantine) if quarantine else None
+        yield build_verifier(config, recipe, place, base=base, environment=environment, log=log, quarantine=folder)
+
+
+def build_verifier(
+    config: SandboxConfig,
+    recipe: Recipe,
+    folder: Path,
+    *,
+    base: str,
+    environment: Environment,
+    log: Log,
+    quarantine: Path | None,
+    model_keys: Sequence[str] = (),
+) -> Verifier:
+    """Return a verifier whose check workspace is in `folder`, which the caller has locked."""
+    if quarantine:
+        config = replace(config, copy=[])
+    isolation = isolation_for(config)(
+        config=config,
+        variables=environment.variables,
+        configured=environment.configured,
+        model_keys=model_keys,
+        home=folder / HOME,
+        quarantine=quarantine,
+    )
+    workspace = CheckWorkspace(folder, isolation, base=base, credentials=environment.fetch_variables)
+    git = Repository(config.repository, **environment.fetch_variables)
+    copied = check_copy_paths(config.repository, config.copy)
+    secrets = secret_files.read(git, copied=copied, commits=[base], warnings=[])
+    shell = Shell(isolation=isolation, area=workspace.area, redactor=Redactor(environment.secrets | secrets), log=log)
+    return Verifier(recipe=recipe, workspace=workspace, shell=shell, results=Results(Path(config.data)))
+
+
+@contextmanager
+def lock_workspace(config: SandboxConfig, *, is_quarantined: bool) -> Iterator[Path]:
+    """Yield the folder for the check workspace that a clone's worktrees share. It need not exist."""
+    data = Path(config.data)
+    data.mkdir(0o700, parents=True, exist_ok=True)
+    (data / SHARED_SOCKET).parent.mkdir(exist_ok=True)  # an isolation mounts it
+    clone = Repository(config.repository).main_folder
+    folder = places.choose(data, "checks").resolve() / "_verify" / digest(str(clone))[:8]
+    folder.mkdir(0o700, parents=True, exist_ok=True)
+    with locked(folder):
+        yield folder / ("foreign" if is_quarantined else "own")
+
+
+def require_isolation(verifier: Verifier) -> None:
+    """Raise Unavailable if no command can start, so that the change is not blamed for that."""
+    shell = replace(verifier.shell, area=verifier.workspace.area)
+    if obstacle := shell.isolation.find_obstacle(shell.look_up):
+        raise Unavailable(obstacle)
+
+
+def _resolve(git: Repository, revision: str) -> str:
+    commit = git.resolve(revision)
+    if not commit:
+        raise GitError(f"{git.folder} has no commit {revision}")
+    return commit

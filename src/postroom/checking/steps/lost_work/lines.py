@@ -1,0 +1,273 @@
+"""Find the places where a step's change is undone. Lines that a later step has moved or rewritten are not lost."""
+
+import re
+from collections import Counter
+from collections.abc import Iterable
+from functools import cached_property
+from typing import NamedTuple
+
+from postroom.checking.manifests import is_lock_file
+from postroom.checking.steps.lost_work.contents import Contents
+from postroom.checking.steps.lost_work.steps import Step, Steps, find_contained
+from postroom.git.inclusion import list_other_sides
+from postroom.git.line_changes import Edit, FileEdits, LineChanges, read_line_changes
+from postroom.git.listings import TreeEntry
+from postroom.git.repository import Git
+
+
+class Place(NamedTuple):
+    """A part of a step's change."""
+
+    path: str
+    edit: Edit | None
+    """None for a file whose lines say nothing, such as a picture, a link or a lock file."""
+
+    @property
+    def size(self) -> int:
+        return (self.edit.added or self.edit.removed).total() if self.edit else 1
+
+
+def list_places(changes: LineChanges) -> list[Place]:
+    places = []
+    for path, file in changes.items():
+        has_lines = file.edits and (file.old.is_file or file.new.is_file) and not is_lock_file(path)
+        if has_lines:
+            places += [Place(path, edit) for edit in file.edits]
+        else:
+            places.append(Place(path, None))
+    return places
+
+
+class LineSearch:
+    """Looks for the changes of some steps in the commit `head`."""
+
+    def __init__(self, git: Git, contents: Contents, steps: Steps, *, head: str) -> None:
+        self.git = git
+        self.contents = contents
+        self.steps = steps
+        self.head = head
+        self._history: dict[Step, set[str]] = {}
+
+    def find_missing(self) -> dict[Step, list[Place]]:
+        """Return the places that are no longer as their step has left them, unless an earlier check has seen that."""
+        differing = {}
+        needed: list[TreeEntry | None] = []
+        for step in self.steps.all:
+            files = {path: file for path, file in step.changes.items() if not self._has(self.head, path, file.new)}
+            differing[step] = files
+            commits = [self.head, *(carrier.commit for carrier in self.steps.carriers_of(step) if carrier is not step)]
+            for path, file in files.items():
+                if file.edits:
+                    needed += [file.new, *(self.contents.find(commit, path) for commit in commits)]
+        self.contents.load(needed)
+
+        missing: dict[Step, list[Place]] = {}
+        for step, files in differing.items():
+            for place in list_places(files):
+                if self.is_present(step, place, self.head):
+                    continue
+                if all(self.is_present(step, place, carrier.commit) for carrier in self.steps.carriers_of(step)):
+                    missing.setdefault(step, []).append(place)
+        return missing
+
+    def is_present(self, step: Step, place: Place, commit: str) -> bool:
+        path, edit = place
+        file = step.changes[path]
+        if commit == step.commit or self._has(commit, path, file.new):
+            return True
+        if edit is None:
+            return False
+        then = self.contents.lines_of(file.new)
+        now = self.contents.lines_of(self.contents.find(commit, path))
+        if edit.added:
+            lines = self.list_own_lines(path, edit)
+            undone = [line for line in lines if now[line] < then[line]]
+        else:
+            lines = list(edit.removed.elements())
+            undone = [line for line in lines if now[line] > then[line]]
+        return not _is_most(len(undone), len(lines))
+
+    def list_own_lines(self, path: str, edit: Edit) -> list[str]:
+        """Two features in one file often have the same frame, which does not show that both are there."""
+        lines = list(edit.added.elements())
+        return [line for line in lines if self._authors[path, line] == 1] or lines
+
+    def contains(self, later: Step, step: Step) -> bool:
+        """Return whether a step's commit is in the history of another one's."""
+        if later not in self._history:
+            self._history[later] = find_contained(self.git, later.commit, [other.commit for other in self.steps.all])
+        return step.commit in self._history[later]
+
+    def _has(self, commit: str, path: str, entry: TreeEntry) -> bool:
+        found = self.contents.find(commit, path)
+        return found == entry if found else not int(entry.mode)
+
+    @cached_property
+    def _authors(self) -> Counter[tuple[str, str]]:
+        """How many steps have added each line to each file."""
+        authors = Counter[tuple[str, str]]()
+        for step in self.steps.all:
+            for path, file in step.changes.items():
+                authors.update((path, line) for line in file.added)
+        return authors
+
+
+class MissingPlaces:
+    """Tells which of one step's missing places are lost. What concerns all of them is read once."""
+
+    def __init__(self, search: LineSearch, step: Step, places: list[Place]) -> None:
+        self._search = search
+        self._contents = search.contents
+        self._steps = search.steps
+        self._step = step
+        self._places = places
+        self._not_later = set(self._steps.all).difference(self._steps.list_from([step]))
+        self._beside = [other for other in self._not_later if step not in self._steps.list_from([other])]
+        [self._since] = read_line_changes(search.git, [(step.commit, search.head)])
+        self._new_entries = {file.new for file in self._since.values()}
+        self._balances: dict[frozenset[Step], Counter[str]] = {}
+        self._known: dict[tuple[str, frozenset[Step]], set[str]] = {}
+
+    def is_lost(self, place: Place, *, may_be_rewritten: bool) -> bool:
+        """Only a commit that has once had the step's change can have rewritten it."""
+        if place.edit is None:
+            return self._is_file_lost(place.path, may_be_rewritten=may_be_rewritten)
+        if not place.edit.added:
+            return self._are_back(place.path, list(place.edit.removed.elements()))
+        own = self._search.list_own_lines(place.path, place.edit)
+        gone = self._list_gone(place.path, own)
+        if not _is_most(len(gone), len(own)):
+            return False
+        return not (may_be_rewritten and self._is_rewritten(place, gone))
+
+    def _list_gone(self, path: str, lines: list[str]) -> list[str]:
+        """Return those lines of a file that were removed more often than added, in all files together.
+
+        What steps have added to another file does not count, unless they have taken these lines from their place.
+        """
+        editors = [step for step in self._steps.all if path in step.changes]
+        movers = frozenset(step for step in editors if not step.changes[path].removed.keys().isdisjoint(lines))
+        balance = self._count_balance(movers)
+        parallel = self._list_parallel(path)
+        gone = []
+        for line in lines:
+            added = self._since[path].added[line] if path in self._since else 0
+            by_steps = sum(step.changes[path].added[line] for step in editors if step not in movers)
+            if balance[line] + min(added, by_steps) + sum(file.removed[line] for file in parallel) < 0:
+                gone.append(line)
+        return gone
+
+    def _count_balance(self, movers: frozenset[Step]) -> Counter[str]:
+        """Count how often each line has come or gone since the step, without what steps other than these have added."""
+        if movers not in self._balances:
+            balance = Counter[str]()
+            for path, file in self._since.items():
+                added = file.added.copy()
+                for step in self._steps.all:
+                    if path in step.changes and step not in movers:
+                        added.subtract(step.changes[path].added)
+                balance.update(+added)
+                balance.subtract(file.removed)
+            self._balances[movers] = balance
+        return self._balances[movers]
+
+    def _are_back(self, path: str, removed: list[str]) -> bool:
+        expected = [self._contents.lines_of(self._step.changes[path].new)]
+        expected += [file.added for file in self._list_parallel(path)]
+        now = self._contents.lines_of(self._contents.find(self._search.head, path))
+        back = [line for line in removed if now[line] > sum(counts[line] for counts in expected)]
+        return _is_most(len(back), len(removed))
+
+    def _list_parallel(self, path: str) -> list[FileEdits]:
+        """Return what the steps beside this one have done to a file, where the same lines may stand elsewhere."""
+        editors = [other for other in self._beside if path in other.changes]
+        editors = [other for other in editors if not self._search.contains(self._step, other)]
+        return [other.changes[path] for other in editors if not self._search.contains(other, self._step)]
+
+    def _is_file_lost(self, path: str, *, may_be_rewritten: bool) -> bool:
+        """A file that was made again counts. One that is gone, as before, or as another side has it, does not."""
+        file = self._step.changes[path]
+        if int(file.new.mode) and file.new in self._new_entries:
+            return False  # it has moved
+        now = self._contents.find(self._search.head, path)
+        return not may_be_rewritten or now is None or now in [file.old, *self._list_other_sides(path)]
+
+    def _is_rewritten(self, place: Place, gone: list[str]) -> bool:
+        """Return whether new text stands in the place of these lines, and not only what has been there beside them."""
+        if self._contents.find(self._search.head, place.path) is None:
+            words = _list_words(gone)
+            return any(not _is_most(len(words - others), len(words)) for others in self._words_of_new_files)
+        since = self._since.get(place.path)
+        replacement: list[str] = []
+        for edit in since.edits if since else ():
+            if not edit.removed.keys().isdisjoint(gone):
+                replacement += edit.added.elements()
+        known = self._list_known_lines(place)
+        new = [line for line in replacement if line not in known]
+        if len(new) == len(replacement) and 2 * len(new) >= len(gone):
+            return True
+        words = _list_words(gone) - _list_words(known.intersection(replacement))
+        return bool(words) and not _is_most(len(words - _list_words(new)), len(words))
+
+    def _list_known_lines(self, place: Place) -> set[str]:
+        """Return the lines of a file that cannot be a new version of a place, since they have existed without one."""
+        path = place.path
+        editors = [other for other in self._steps.all if other is not self._step and path in other.changes]
+        keepers = frozenset(other for other in editors if self._search.is_present(self._step, place, other.commit))
+        if (path, keepers) not in self._known:
+            known = {line for other in keepers for line in other.changes[path].added}
+            for entry in self._list_other_sides(path):
+                known.update(self._contents.lines_of(entry))
+            own = self._step.changes[path]
+            self._known[path, keepers] = known.difference(self._contents.lines_of(own.new)).union(own.removed)
+        return self._known[path, keepers]
+
+    def _list_other_sides(self, path: str) -> list[TreeEntry | None]:
+        """Return the versions of a file that were made without the step's change."""
+        return [self._contents.find(commit, path) for commit in self._sides]
+
+    @cached_property
+    def _sides(self) -> list[str]:
+        step = self._step
+        sides = list_other_sides(self._search.git, self._search.head, step.commit, since=step.base)
+        sides += [other.commit for other in self._not_later if not self._search.contains(other, step)]
+        self._contents.load_files(sides, {place.path for place in self._places if place.edit})
+        return sides
+
+    @cached_property
+    def _words_of_new_files(self) -> list[set[str]]:
+        """A file that no other side has had may be one of the step's, after a rename."""
+        others = {path for other in self._steps.all if _keeps(other, self._step) for path in other.changes}
+        new = [path for path, file in self._since.items() if not (file.old.is_file or path in others)]
+        return [_list_words(self._since[path].added) for path in new if not any(self._list_other_sides(path))]
+
+
+def _keeps(later: Step, step: Step) -> bool:
+    """Return whether a step has deleted none of another one's files."""
+    return all(file.new.is_file for path, file in later.changes.items() if path in step.changes)
+
+
+def find_unexplained(whole: LineChanges, parts: Iterable[LineChanges]) -> list[str]:
+    """Return the files in which a change adds or removes something that none of its parts does."""
+    added: set[str] = set()
+    removed: set[str] = set()
+    paths: set[str] = set()
+    for changes in parts:
+        paths.update(changes)
+        for file in changes.values():
+            added.update(file.added)
+            removed.update(file.removed, file.added)  # a conflict's resolution removes lines that a branch has added
+    unexplained = []
+    for path, file in whole.items():
+        has_other_lines = (file.added - file.removed).keys() - added or (file.removed - file.added).keys() - removed
+        if path not in paths or has_other_lines:
+            unexplained.append(path)
+    return unexplained
+
+
+def _is_most(count: int, total: int) -> bool:
+    return 2 * count > total
+
+
+def _list_words(lines: Iterable[str]) -> set[str]:
+    return set(re.findall(r"\w+", " ".join(lines)))

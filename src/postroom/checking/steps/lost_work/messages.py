@@ -1,0 +1,42 @@
+"""What the author of a step is told about lost work, and what others read if the author insists."""
+
+from collections.abc import Sequence
+
+from postroom.checking.finding_kinds import on_one_line
+from postroom.checking.steps.lost_work.work import Loss
+from postroom.core.listing import some_of
+
+MAX_SHOWN = 20
+
+
+def summarize_losses(losses: Sequence[Loss]) -> str:
+    """Return a clause that names the steps."""
+    share = "the work" if all(loss.is_whole for loss in losses) else "some work"
+    return f"the files lack {share} of {some_of([loss.handover.describe() for loss in losses])}"
+
+
+def ask_to_restore(losses: Sequence[Loss]) -> str:
+    lines = []
+    for loss in losses[:MAX_SHOWN]:
+        work = loss.handover.work
+        lines.append(f"❌ Work of {loss.handover.describe()} is lost: {loss.describe()}.")
+        if work.base:
+            lines.append(f"   To see that step's change: git diff {work.base:.12} {work.commit:.12}")
+    if rest := losses[MAX_SHOWN:]:
+        lines.append(f"❌ Likewise, {summarize_losses(rest)}.")
+    lines.append(
+        "A merge that keeps only one side of a conflict does this, and so do a revert and a checkout of old files. "
+        "Put that work back, beside the rest."
+    )
+    lines.append("If you had to drop or change it, complete the todo again, and say why in the result.")
+    return "\n".join(lines)
+
+
+def warn(loss: Loss, *, step: str, reason: str) -> str:
+    """`step` names the one that has lost the work, and `reason` is what its author has said."""
+    warning = f"Work of {loss.handover.describe()} is missing from {step}: {loss.describe()}"
+    if loss.is_settled:
+        warning += ". An earlier step has dropped it"
+    elif reason.strip():
+        warning += f". The reason given: {on_one_line(reason)}"
+    return warning

@@ -1,1 +1,0 @@
-"""Two commits and a recipe in, a report out. Start at `api.py`."""
