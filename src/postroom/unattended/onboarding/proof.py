@@ -9,7 +9,7 @@ from functools import partial
 from postroom.checking.detect.api import Journal
 from postroom.checking.detect.model import Budget, FailedTrial, PartResult, Search, TrialOutcome, TrialRequest
 from postroom.checking.recipes.api import FILE, Recipe
-from postroom.checking.setup_agent.api import TrialAgent, show_proposal
+from postroom.checking.setup_agent.api import TrialAgent, offer_agent, show_proposal
 from postroom.core.dialog import Dialog
 from postroom.core.machine_limits import MachineLimits
 from postroom.core.settings import Runner, Settings
@@ -80,7 +80,7 @@ def prove(
         place += ", inside the sandbox"
     dialog.say(f"{_TASKS[search]} {place}:")
 
-    def offer_agent(guessed: TrialOutcome) -> bool:
+    def ask_for_agent(guessed: TrialOutcome) -> bool:
         assert budget
         return offer_agent(
             guessed, runner=runner, budget=budget, is_agreed=is_agreed, data=settings.data, dialog=dialog
@@ -94,7 +94,7 @@ def prove(
                 agent,
                 report=dialog.progress,
                 ask=partial(allow_ci_commands, dialog),
-                offer_agent=offer_agent,
+                offer_agent=ask_for_agent,
                 failed=failed,
             )
     except KeyboardInterrupt:
