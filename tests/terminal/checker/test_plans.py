@@ -76,6 +76,18 @@ def test_an_agent_that_was_sent_to_merge_is_also_told_what_its_merge_has_lost(te
     assert lead.complete(merge)["verdict"] == "incomplete"
 
 
+def test_the_result_of_a_failed_step_is_not_quoted_as_its_reason_for_lost_work(team):
+    ann = team.start("ann")
+    _, tax, undo = team.plan(tax=[], undo=["tax"])
+    do_step(ann, tax, feature("tax"))
+    ann.claim(undo)
+    ann.do(f"git revert --no-edit HEAD; {BREAK}; {COMMIT}")
+    assert ann.attempt(f"postroom todo complete {undo} --result 'Did it'").code
+    warnings = "\n".join(team.show(undo)["work"]["warnings"])
+    assert "Work of tax by ann" in warnings
+    assert "Did it" not in warnings
+
+
 def test_no_later_step_is_told_to_put_back_what_was_dropped_on_purpose(team):
     ann = team.start("ann")
     plan, tax, undo, docs = team.plan(tax=[], undo=["tax"], docs=["undo"])
