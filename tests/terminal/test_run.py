@@ -21,11 +21,12 @@ from postroom.cli import background, init, service_environment, service_unit
 from postroom.core import caller
 from postroom.core.process import read_process
 from postroom.core.settings_loader import load
+from postroom.known_programs import claude
 from postroom.terminal.launching import agent, consent, launch_options
 from processes import wait_until
 
 CLAUDE = Path(__file__).parents[1] / "standins/claude.sh"
-ALLOW = launch_options.CLAUDE_PLUGIN_APPROVAL
+ALLOW = claude.PROGRAM.plugin.approval
 HELP = "Commands:\n  exec  Run [aliases: e]\n  plugin|plugins  Manage\n  resume  Go on\n  qwen mcp  Manage\n\n"
 
 
@@ -258,9 +259,10 @@ def test_init_replaces_the_daemon_in_the_background_with_the_service(variables, 
 
 def test_only_a_session_of_codex_is_kept_from_offering_another_model(monkeypatch):
     monkeypatch.setattr(launch_options, "_read_help", lambda _: HELP)
-    assert launch_options.avoid_limit_dialog(["codex", "Go"]) == ["codex", "Go", launch_options.NO_MODEL_OFFER]
-    assert launch_options.avoid_limit_dialog(["codex", "e", "Go"]) == ["codex", "e", "Go"]
-    assert launch_options.avoid_limit_dialog(["claude"]) == ["claude"]
+    no_offer = "--config=notice.hide_rate_limit_model_nudge=true"
+    assert launch_options.add_terminal_options(["codex", "Go"]) == ["codex", "Go", no_offer]
+    assert launch_options.add_terminal_options(["codex", "e", "Go"]) == ["codex", "e", "Go"]
+    assert launch_options.add_terminal_options(["claude"]) == ["claude"]
 
 
 def test_an_older_codex_gets_no_option_that_it_lacks(monkeypatch):

@@ -86,8 +86,9 @@ def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> 
     if not (found := [each for each in variants(runner) if not wanted or name_of(each.program) == name_of(wanted)]):
         raise NotFound(f"{runner.name} has no program {wanted}", hint="postroom runner list")
     runner, program = found[0], program_of(found[0])
-    if not (login := program.login):
-        raise Invalid(f"{runner.program} has no login command that Postroom knows", hint=f"give it {program.key}")
+    if not (login := program.headless.login):
+        hint = f"give it {program.headless.key}"
+        raise Invalid(f"{runner.program} has no login command that Postroom knows", hint=hint)
     logins = folders_of(settings.data.resolve(), runner.name).login
     (logins / login.folder).mkdir(0o700, parents=True, exist_ok=True)
     with TemporaryDirectory(dir=logins) as empty:
@@ -101,7 +102,7 @@ def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> 
             raise NotFound(f"{runner.program} cannot be started: {error.strerror}") from None
         files = [Path(empty, login.subfolder, each) for each in login.files]
         if not files[0].is_file():
-            raise Invalid(f"{runner.program} has stored no login", hint=f"give the daemon {program.key}")
+            raise Invalid(f"{runner.program} has stored no login", hint=f"give the daemon {program.headless.key}")
         for file in filter(Path.exists, files):
             UntrustedFolder(file.parent).move_to(UntrustedFolder(logins / login.folder), file.name)
     Terminal().say(f"{runner.name} is logged in. If it is paused: postroom runner resume {runner.name}")

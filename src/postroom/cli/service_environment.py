@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from postroom.errors import Invalid
+from postroom.known_programs import KNOWN_PROGRAMS
 
 if TYPE_CHECKING:
     from postroom.core.settings import Settings
@@ -26,18 +27,11 @@ CARRIED = (
     "*ENV_ROOT", "RUSTUP_HOME", "JAVA_HOME", "PIP_*INDEX_URL", "PIP_CERT", "UV_*INDEX", "UV_*INDEX_URL", "*_REGISTRY",
     "npm_config_registry", "NPM_CONFIG_USERCONFIG", "npm_config_userconfig", "PNPM_CONFIG_HOME", "GOPROXY",
     # The agent programs that runners start
-    "*_API_KEY", "ANTHROPIC_*", "OPENAI_*", "CLAUDE_CONFIG_DIR", "CLAUDE_CODE_OAUTH_TOKEN", "CLAUDE_CODE_USE_*",
-    "CLAUDE_CODE_CLIENT_*", "CODEX_HOME", "CODEX_CA_CERTIFICATE", "OPENCODE_CONFIG*", "GEMINI_CLI_HOME", "GEMINI_MODEL",
-    "GOOGLE_GEMINI_BASE_URL", "GOOGLE_GENAI_*", "GOOGLE_CLOUD_PROJECT*", "COPILOT_HOME", "COPILOT_MODEL",
-    "COPILOT_OFFLINE", "COPILOT_PROVIDER_*", "QWEN_HOME",
+    "*_API_KEY", "ANTHROPIC_*", "OPENAI_*",
+    *(name for program in KNOWN_PROGRAMS for name in program.variables.paths),
+    *(pattern for program in KNOWN_PROGRAMS for pattern in program.variables.for_service),
 )  # fmt: skip
-_GOOGLE = ("GOOGLE_APPLICATION_CREDENTIALS", "GOOGLE_CLOUD_*", "GCLOUD_PROJECT", "CLOUDSDK_*")
-CLOUDS = {
-    "CLAUDE_CODE_USE_BEDROCK": ("AWS_*", "CLAUDE_CODE_SKIP_BEDROCK_AUTH"),
-    "CLAUDE_CODE_USE_VERTEX": (*_GOOGLE, "CLOUD_ML_REGION", "VERTEX_REGION_*", "CLAUDE_CODE_SKIP_VERTEX_AUTH"),
-    "CLAUDE_CODE_USE_FOUNDRY": ("AZURE_*", "CLAUDE_CODE_SKIP_FOUNDRY_AUTH"),
-    "GOOGLE_GENAI_USE_VERTEXAI": (*_GOOGLE, "GOOGLE_VERTEX_BASE_URL"),
-}
+CLOUDS = {switch: patterns for program in KNOWN_PROGRAMS for switch, patterns in program.variables.clouds.items()}
 """A provider's variables, which are carried only where its switch is set."""
 UNREPORTED = (
     "_", "HOME", "USER", "LOGNAME", "SHELL", "SHLVL", "PWD", "OLDPWD", "HOSTNAME", "PS1", "TERM*", "COLORTERM",

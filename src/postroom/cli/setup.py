@@ -11,7 +11,8 @@ from postroom.cli import output
 from postroom.cli.command import Command
 from postroom.core.address import data_folder
 from postroom.errors import NotFound
-from postroom.terminal.setup.agent_programs import NAME, PLUGINS, PROGRAMS, describe, plan
+from postroom.known_programs import BY_NAME
+from postroom.terminal.setup.agent_programs import NAME, PROGRAMS, describe, plan
 
 COLUMNS = [
     output.Column("NAME", itemgetter("name")),
@@ -38,7 +39,7 @@ def setup(name: str | None, remove: bool, dry_run: bool) -> None:
         entry = {"mcpServers": {NAME: PROGRAMS["cursor"].entry}}
         return output.answer(entry, f"Add this to the program's settings:\n{json.dumps(entry, indent=2)}")
     program = PROGRAMS[name]
-    if name in PLUGINS and not shutil.which(program.command):
+    if BY_NAME[name].plugin and not shutil.which(program.command):
         raise NotFound(f"{program.title} is not installed: no {program.command} is on the PATH", hint="postroom setup")
     steps = plan(program, remove)
     if dry_run:
@@ -48,7 +49,7 @@ def setup(name: str | None, remove: bool, dry_run: bool) -> None:
     done = f"{program.title} is {'disconnected' if remove else 'connected'}. Restart it if it is running."
     output.answer(list(steps), done)
     if not remove:
-        start = "code" if name == "vscode" else f"postroom run -- {program.command}"
+        start = program.command if BY_NAME[name].is_editor else f"postroom run -- {program.command}"
         trust = "trust the hooks when it asks, " if name == "codex" else ""
         output.next_steps(f'{start}  # {trust}and say: "Take the next todo from Postroom."')
     return None

@@ -14,6 +14,7 @@ from postroom.cli.run import require_valid_syntax
 from postroom.core.redaction import Redactor, find_in_command
 from postroom.errors import NotFound
 from postroom.git.repository import Repository
+from postroom.known_programs import KNOWN_PROGRAMS
 from postroom.provisioning.templates import parse_templates
 from postroom.sandbox.allowances import Allowances
 from postroom.terminal.checker.forecast import find_problem
@@ -22,7 +23,7 @@ from postroom.terminal.launching.confining import plan_launch
 from postroom.terminal.team.record import TeamOptions
 from postroom.terminal.team.registration import NAMES
 
-PROGRAMS = ("claude", "codex", "opencode", "gemini", "copilot", "qwen")
+PROGRAMS = [program.command for program in KNOWN_PROGRAMS if program.screen]
 """The agent programs whose screens Postroom can read."""
 DEFAULT_WORKERS = 2
 CHECK_HINT = "postroom team start --check pytest …"

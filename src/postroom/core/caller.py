@@ -14,6 +14,7 @@ from urllib.parse import quote, urlencode
 from postroom.core.process import Process, inspection_errors, lineage, read_directory, read_environment, read_process
 from postroom.core.repository import find_repository, find_root, repository_name
 from postroom.core.teams import read_team_id
+from postroom.known_programs import KNOWN_PROGRAMS
 
 STILL_RUNNING = "postroom/running"
 """In the `_meta` of a tool's result: the same call has to be repeated."""
@@ -23,20 +24,11 @@ TRIAL_RUN = "trial"
 """The value of POSTROOM_RUN in a trial, which has no daemon."""
 NO_TOKEN = "none"
 """The value of POSTROOM_TOKEN for an agent that gets none of Postroom's tools."""
-PROGRAMS = re.compile(
-    r"(?:^|/)(claude|codex|opencode|gemini|qwen|copilot|aider|goose|amp|crush|cursor-agent)(?:\.js)?$"
-)
-SESSIONS = {
-    "OPENCODE_SESSION_ID": "",
-    "CLAUDE_CODE_SESSION_ID": "claude:",
-    "QWEN_CODE_SESSION_ID": "qwen:",
-    "GEMINI_SESSION_ID": "gemini:",
-    "COPILOT_AGENT_SESSION_ID": "copilot:",
-    "CODEX_THREAD_ID": "codex:",
-}
-"""Where programs say which session a command belongs to, and what makes the id unique among all programs."""
-CHILD_MARKERS = ("CLAUDECODE", "CLAUDE_CODE_CHILD_SESSION")
-"""Claude Code sets these for its commands. Another one that inherits them counts as nested, and saves no transcript."""
+_COMMANDS = [re.escape(program.command) for program in KNOWN_PROGRAMS if not program.is_editor]
+_PROGRAM = re.compile(rf"(?:^|/)({'|'.join(_COMMANDS)})(?:\.js)?$")
+SESSIONS = {program.variables.session: program.command for program in KNOWN_PROGRAMS if program.variables.session}
+"""The variables in which programs say which session a command belongs to, each with its program."""
+CHILD_MARKERS = [name for program in KNOWN_PROGRAMS for name in program.variables.child_markers]
 LAUNCH = "POSTROOM_LAUNCH_ID"
 """Set by `postroom run`, as PID-RANDOM. Tells an inherited POSTROOM_AGENT from one that the user has set."""
 ASKS_PERMISSION = "POSTROOM_ASKS_PERMISSION"
@@ -128,11 +120,14 @@ def identify(parent: int, here: str, environment: Mapping[str, str]) -> tuple[li
     The process is known by its parent, its folder and its environment.
     """
     program, name = find_program(parent, environment.get(LAUNCH, ""))
-    sessions = {key: prefix + environment[key] for key, prefix in SESSIONS.items() if environment.get(key)}
-    if name not in ("", "opencode"):  # another program, started from an opencode session
-        sessions.pop("OPENCODE_SESSION_ID", None)
-    ids = list(sessions.values())
-    if program and "OPENCODE_SESSION_ID" not in sessions:  # whose sessions all share one process
+    sessions = {command: environment[variable] for variable, command in SESSIONS.items() if environment.get(variable)}
+    opencode_session = sessions.pop("opencode", None)
+    ids = [f"{command}:{session}" for command, session in sessions.items()]
+    # Another program may have been started from that session, and have inherited its variable.
+    if opencode_session and name in ("", "opencode"):
+        # The id is also an address, so it has no prefix. The process is left out, since all sessions share it.
+        ids.insert(0, opencode_session)
+    elif program:
         if "app-server" in program.words:
             program, environment = _find_codex(here)
         ids = [program.id, *ids] if program else ids
@@ -161,7 +156,7 @@ def find_program(pid: int, launch: str = "") -> tuple[Process | None, str]:
 def program_name(process: Process) -> str:
     """Return the name of the known agent program that a process runs, or an empty string."""
     words = process.words[:2]  # the second one for scripts that node or python runs
-    return next((found[1] for word in words if (found := PROGRAMS.search(word))), "")
+    return next((found[1] for word in words if (found := _PROGRAM.search(word))), "")
 
 
 def _find_codex(here: str) -> tuple[Process | None, dict[str, str]]:

@@ -191,7 +191,7 @@ class Runner(Table):
     queues: Annotated[list[QueueName], Field(min_length=1)]
     """Queues to claim todos from."""
     program: str
-    """`claude`, `codex`, `opencode`, `gemini`, `copilot`, `qwen`, or any executable that reads the task from stdin."""
+    """A supported agent program, such as `claude` or `codex`, or any executable that reads the task from stdin."""
     arguments: list[str] = []
     """Extra command-line arguments for the program, such as `["--model", "opus"]` or permission flags."""
     protocol: Protocol | None = None

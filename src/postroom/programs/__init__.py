@@ -7,8 +7,9 @@ from collections.abc import Sequence
 from importlib import import_module
 from pathlib import PurePath
 
+from postroom.known_programs import KNOWN_PROGRAMS
+from postroom.known_programs.record import Headless
 from postroom.programs.base import Program
-from postroom.programs.custom import CustomProgram
 from postroom.programs.model import (
     Account,
     Denial,
@@ -37,15 +38,9 @@ __all__ = [
     "program_for",
 ]
 
-KNOWN = {
-    "claude": "claude.ClaudeCode",
-    "codex": "codex.Codex",
-    "opencode": "opencode.Opencode",
-    "gemini": "gemini.Gemini",
-    "copilot": "copilot.Copilot",
-    "qwen": "qwen.Qwen",
-}
-"""By the executable's name, its adapter's module and class. A run imports only the one that it uses."""
+KNOWN = {program.command: program.headless for program in KNOWN_PROGRAMS if program.headless}
+"""The programs that Postroom can start without a terminal, by the executable's name."""
+_BY_PROTOCOL = {"acp": Headless(adapter="acp.program.AcpProgram"), "stdin": Headless(adapter="custom.CustomProgram")}
 
 
 def program_for(
@@ -60,13 +55,14 @@ def program_for(
     allow_tools: Sequence[str] = (),
 ) -> Program:
     """Return the adapter for a runner's `program` setting, chosen by the executable's file name and the `protocol`."""
-    name = PurePath(executable).name
-    adapter = _import_adapter(KNOWN[name]) if name in KNOWN else CustomProgram
-    if protocol and protocol != adapter.protocol:
-        adapter = _import_adapter("acp.program.AcpProgram") if protocol == "acp" else CustomProgram
+    headless = KNOWN.get(PurePath(executable).name, _BY_PROTOCOL["stdin"])
+    if protocol and protocol != _import_adapter(headless.adapter).protocol:
+        headless = _BY_PROTOCOL[protocol]  # the record's options would select the other protocol
+    adapter = _import_adapter(headless.adapter)
     return adapter(
         executable,
         arguments,
+        headless=headless,
         repository=repository,
         workspace=workspace,
         attachments=attachments,
@@ -76,6 +72,7 @@ def program_for(
 
 
 def _import_adapter(path: str) -> type[Program]:
+    """Import an adapter's class. A run loads only the one that it uses."""
     module, _, name = path.rpartition(".")
     adapter: type[Program] = getattr(import_module(f"{__name__}.{module}"), name)
     return adapter

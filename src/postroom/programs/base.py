@@ -11,9 +11,10 @@ from typing import ClassVar
 
 from postroom.core.caller import REPEAT_VARIABLE
 from postroom.core.untrusted import UntrustedFolder
+from postroom.known_programs.record import Headless
 from postroom.programs.delivery import Delivery
 from postroom.programs.events import Event
-from postroom.programs.model import NO_USAGE, Account, Denial, EntryKind, Login, TranscriptEntry, Usage
+from postroom.programs.model import NO_USAGE, Account, Denial, EntryKind, TranscriptEntry, Usage
 from postroom.programs.parser import COLOR, Parser
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder
 from postroom.sandbox.model import Invocation
@@ -35,13 +36,6 @@ class Program(ABC):
     protocol: ClassVar[str | None] = None
     """As in a runner's settings. None for a program that has an adapter of its own."""
     parser_class: ClassVar[type[Parser]]
-    login: ClassVar[Login | None] = None
-    conversations: ClassVar[str] = ""
-    """Without a `login`, the folder in the home that setup and check must not see."""
-    other_folders: ClassVar[Sequence[str]] = (".agents",)
-    """Further folders in the home from which it loads settings, instructions or skills."""
-    key: ClassVar[str] = "ANTHROPIC_API_KEY or OPENAI_API_KEY"
-    """Names what the sandbox needs if it has no login."""
     read_only_arguments: ClassVar[Sequence[str]] = ()
     """What keeps a reviewer from writing."""
     reports_cost: ClassVar[bool] = False
@@ -52,14 +46,13 @@ class Program(ABC):
     """What lets the agent's shell commands take ten minutes."""
     tool_timeout_s: ClassVar[int] = 60
     """How long the program waits for one of Postroom's tools, as `invocation` starts it."""
-    resume_options: ClassVar[Sequence[str]] = ()
-    """What opens the conversation `{}` at a terminal. Empty if the program cannot do that."""
 
     def __init__(
         self,
         executable: str,
         arguments: Sequence[str],
         *,
+        headless: Headless,
         repository: str | None,
         workspace: str = "",
         attachments: str = "",
@@ -68,6 +61,8 @@ class Program(ABC):
     ) -> None:
         self.executable = executable
         self.arguments = list(arguments)
+        self.headless = headless
+        """What the program's record says about starting it."""
         self.repository = repository
         """The user's checkout, from which the workspace is cloned."""
         self.workspace = workspace
@@ -146,10 +141,10 @@ class Program(ABC):
 
     def state_folder(self, *, is_resumed: bool = False) -> StateFolder | None:
         """Describe the program's folders in the sandbox's home, if Postroom knows them."""
-        login = self.login
+        login = self.headless.login
         state = StateFolder(
-            path=login.folder if login else self.conversations,
-            other_paths=self.other_folders,
+            path=login.folder if login else self.headless.conversations,
+            other_paths=self.headless.other_folders,
             conversation=self.conversation,
             is_resumed=is_resumed,
         )
@@ -166,16 +161,16 @@ class Program(ABC):
 
     def find_own_folder(self, environment: Mapping[str, str]) -> Path | None:
         """Return the folder with the program's login and conversations, outside the sandbox."""
-        if not self.login:
+        login = self.headless.login
+        if not login:
             return None
-        if moved := environment.get(self.login.variable):
-            return Path(moved, self.login.subfolder)
-        return Path(environment.get("HOME") or Path.home(), self.login.folder)
+        if moved := environment.get(login.variable):
+            return Path(moved, login.subfolder)
+        return Path(environment.get("HOME") or Path.home(), login.folder)
 
     def _is_logged_in(self, logins: Path) -> bool:
-        if not self.login:
-            return False
-        return UntrustedFolder(logins / self.login.folder).is_file(self.login.files[0])
+        login = self.headless.login
+        return login is not None and UntrustedFolder(logins / login.folder).is_file(login.files[0])
 
     def account(self, variables: Mapping[str, str], logins: Path) -> Account:
         """Return who pays if the program gets these variables. `logins` counts only in the sandbox."""
@@ -192,6 +187,8 @@ class Program(ABC):
 
     def _find_accounts(self, host: HostEnvironment) -> Iterator[Account]:
         """Yield at least one account, in the order in which the program prefers them."""
+        if api := self.headless.api:
+            yield from host.key_accounts(*api.key_variables, url_variable=api.url_variable)
         identity = (self.executable, *self.arguments)
         yield Account(description="whatever account it is set up with", identity=identity, is_found=False)
 
@@ -214,15 +211,31 @@ class Program(ABC):
         except ValueError:  # a run reports this
             return False
 
-    @abstractmethod
     def _configure_sandbox(self, builder: ProfileBuilder) -> None:
-        """Add the user's choice of a model, and the way to it."""
+        """Add the way to the model: a key, or else the login. An adapter may add the user's choice of a model."""
+        if api := self.headless.api:
+            builder.relay_variables(api.name, api.url_variable, api.url, api.key_variables)
+        else:
+            builder.relay_sdk_variables()
+        if self.headless.login and not builder.reaches_model:
+            builder.reaches_model = builder.is_logged_in
+            builder.allow_urls(self.executable, *self.headless.login.urls)
+
+    def _command(self, *options: str) -> list[str]:
+        """Return the command line from the record, with these further options and the runner's arguments."""
+        command = [self.executable, *self.headless.options, *options]
+        if self.attachments:
+            command += [option.format(self.attachments) for option in self.headless.attachments_options]
+        return [*command, *self.arguments]
+
+    def resume_options(self, session: str) -> list[str]:
+        """Return the options that open a conversation at a terminal. There are none if the program cannot do that."""
+        return [option.format(session) for option in self.headless.resume_options]
 
     def interactive(self, *, environment: Mapping[str, str], session: str) -> Invocation:
         """Return how a person continues a conversation; raise ValueError for invalid settings."""
         arguments, variables = self._interactive_arguments(environment)
-        resume_options = [option.format(session) for option in self.resume_options]
-        command = [self.executable, *resume_options, *arguments]
+        command = [self.executable, *self.resume_options(session), *arguments]
         return Invocation(command=command, environment={**environment, **variables})
 
     def _interactive_arguments(self, environment: Mapping[str, str]) -> tuple[list[str], dict[str, str]]:

@@ -18,17 +18,7 @@ from postroom.programs.claude_prices import list_price_usd
 from postroom.programs.claude_rules import describe_suggested, narrowest_rules, suggested_rules
 from postroom.programs.delivery import CALL_TIMEOUT_S
 from postroom.programs.events import Event, describe_call, describe_content
-from postroom.programs.model import (
-    NO_USAGE,
-    Account,
-    Denial,
-    EntryKind,
-    Login,
-    TranscriptEntry,
-    Trouble,
-    TroubleKind,
-    Usage,
-)
+from postroom.programs.model import NO_USAGE, Account, Denial, EntryKind, TranscriptEntry, Trouble, TroubleKind, Usage
 from postroom.programs.parser import ESTIMATE_MARGIN, MAX_DENIALS, MAX_TAIL, Parser, RequestTally
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder
 from postroom.programs.trouble import classify
@@ -176,19 +166,10 @@ class ClaudeCode(Program):
 
     parser_class = ClaudeParser
     read_only_arguments = ("--tools", "Read,Grep,Glob")
-    login = Login(
-        arguments=("auth", "login"),
-        folder=".claude",
-        files=(".credentials.json", ".claude.json"),
-        variable="CLAUDE_CONFIG_DIR",
-        account_keys=("oauthAccount", "primaryApiKey"),
-    )
     reports_cost = True
     budget_option = "--max-budget-usd"
     long_command_variables: ClassVar[Mapping[str, str]] = {"BASH_DEFAULT_TIMEOUT_MS": "600000"}
-    key = "ANTHROPIC_API_KEY"
     tool_timeout_s = LONG_TOOL_TIMEOUT_S
-    resume_options = ("--resume", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hooks, and hide the server's copy in the plugin from `postroom setup`."""

@@ -17,7 +17,7 @@ from postroom.programs.arguments import option_value, without_options
 from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, MCP_VARIABLES, Program
 from postroom.programs.delivery import CALL_TIMEOUT_S, START_TIMEOUT_S
 from postroom.programs.events import Event, describe_arguments, describe_content
-from postroom.programs.model import Account, EntryKind, Login, TranscriptEntry, Usage
+from postroom.programs.model import Account, EntryKind, TranscriptEntry, Usage
 from postroom.programs.parser import Parser, RequestTally
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder, placeholder
 from postroom.programs.trouble import classify
@@ -107,16 +107,7 @@ class Codex(Program):
 
     parser_class = CodexParser
     read_only_arguments = ("--sandbox", "read-only")
-    login = Login(
-        arguments=("login", "-c", 'cli_auth_credentials_store="file"'),
-        folder=".codex",
-        files=("auth.json",),
-        variable="CODEX_HOME",
-        locks=("auth.lock",),
-    )
-    key = "CODEX_API_KEY"
     tool_timeout_s = LONG_TOOL_TIMEOUT_S
-    resume_options = ("resume", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail hook, and disable the user's own entry and the plugin from `postroom setup`.
@@ -167,7 +158,7 @@ class Codex(Program):
 
         In the runner's own folder it would count as a login for later runs too.
         """
-        if os.environ.get(self.key) == placeholder():
+        if os.environ.get(self.headless.key) == placeholder():
             home = Path(tempfile.mkdtemp(prefix="codex-", dir="/var/tmp"))  # this ends with the sandbox
             for path in Path(os.environ["CODEX_HOME"]).iterdir():
                 if path.name != "auth.json":

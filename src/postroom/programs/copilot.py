@@ -19,20 +19,11 @@ class Copilot(AcpProgram):
     """GitHub's Copilot CLI. Its login could push to all the user's repositories, so the sandbox gets only a token."""
 
     passes_server = False  # it drops a session's stdio servers
-    conversations = ".copilot"
-    other_folders = (".agents", ".claude")
-    key = f"{TOKEN} in the runner's environment"
-    resume_options = ("--resume={}", "--no-auto-update", "--disable-builtin-mcps")
 
     def _options(self) -> list[str]:
         variables = {name: f"${{{name}}}" for name in MCP_VARIABLES}
         server = {"type": "local", "command": MCP_COMMAND[0], "args": MCP_COMMAND[1:], "env": variables, "tools": ["*"]}
-        options = ["--acp", "--no-auto-update", "--disable-builtin-mcps"]  # GitHub's server would act as the user
-        options += ["--additional-mcp-config", json.dumps({"mcpServers": {"postroom": server}})]
-        options.append("--allow-tool=postroom")
-        if self.attachments:
-            options.append(f"--add-dir={self.attachments}")
-        return options
+        return ["--additional-mcp-config", json.dumps({"mcpServers": {"postroom": server}}), "--allow-tool=postroom"]
 
     def _find_accounts(self, host: HostEnvironment) -> Iterator[Account]:
         variables = host.variables

@@ -4,7 +4,6 @@ from collections.abc import Mapping
 
 from postroom.programs.base import Program
 from postroom.programs.parser import COLOR, Parser
-from postroom.programs.profile_builder import ProfileBuilder
 from postroom.sandbox.model import Invocation
 
 MAX_MESSAGE = 100_000
@@ -36,12 +35,9 @@ class CustomProgram(Program):
     parser_class = CustomParser
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
-        """Run the executable with the runner's arguments alone."""
-        return Invocation(command=[self.executable, *self.arguments], environment=dict(environment))
+        """Run the executable with the runner's arguments, and with what its record adds if it has one."""
+        return Invocation(command=self._command(), environment={**self.headless.environment, **environment})
 
     def permissions(self) -> str:
         """Report that nothing restricts the program."""
         return "everything that your user account may do"
-
-    def _configure_sandbox(self, builder: ProfileBuilder) -> None:
-        builder.relay_sdk_variables()

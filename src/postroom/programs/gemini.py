@@ -5,39 +5,15 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
+from postroom.known_programs.gemini import API, LOGIN
 from postroom.programs.acp.program import AcpProgram
 from postroom.programs.events import Event, read_json, read_jsonc
-from postroom.programs.model import Account, Login
+from postroom.programs.model import Account
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder
-
-KEY = "GEMINI_API_KEY"
-URL = "GOOGLE_GEMINI_BASE_URL"
-API_URL = "https://generativelanguage.googleapis.com"
-LOGIN_URLS = ("https://cloudcode-pa.googleapis.com", "https://oauth2.googleapis.com", "https://www.googleapis.com")
 
 
 class Gemini(AcpProgram):
     """Google's Gemini CLI."""
-
-    login = Login(
-        arguments=(),
-        folder=".gemini",
-        files=("oauth_creds.json", "google_accounts.json"),
-        variable="GEMINI_CLI_HOME",
-        subfolder=".gemini",
-        account_keys=("active", "old"),
-    )
-    key = KEY
-    resume_options = ("--resume", "{}", "--skip-trust")
-
-    def _options(self) -> list[str]:
-        options = ["--acp", "--skip-trust"]
-        if self.attachments:
-            options += ["--include-directories", self.attachments]
-        return options
-
-    def _variables(self) -> dict[str, str]:
-        return {"GEMINI_CLI_NO_RELAUNCH": "true"}
 
     def before_resuming(self, session: str) -> None:
         """Give the conversation's file an old date, and delete its empty namesakes.
@@ -62,19 +38,20 @@ class Gemini(AcpProgram):
             project = host.variables.get("GOOGLE_CLOUD_PROJECT", "")
             yield Account(description="Google Vertex AI, billed by use", identity=(method, project))
         elif method != "oauth-personal":
-            yield from host.key_accounts(KEY, url_variable=URL)
+            yield from host.key_accounts(*API.key_variables, url_variable=API.url_variable)
         user = read_json(folder / "google_accounts.json")["active"].text if method == "oauth-personal" else ""
         yield Account.of_login(folder, "Google account", user)
 
     def _configure_sandbox(self, builder: ProfileBuilder) -> None:
         user = read_jsonc(_settings_folder(builder.host) / "settings.json")
         method = _login_method(user)
-        if method in ("", "gemini-api-key", "gateway") and builder.relay_variables("google", URL, API_URL, [KEY]):
+        may_use_key = method in ("", "gemini-api-key", "gateway")
+        if may_use_key and builder.relay_variables(API.name, API.url_variable, API.url, API.key_variables):
             method = "gemini-api-key"
         elif method != "vertex-ai":
             method = "oauth-personal"
             builder.reaches_model = builder.is_logged_in
-            builder.allow_urls("google", *LOGIN_URLS)
+            builder.allow_urls(API.name, *LOGIN.urls)
         settings = user.pick("model") | {
             "security": {"auth": {"selectedType": method}},
             "tools": user["tools"].pick("exclude"),

@@ -189,25 +189,6 @@ class Account:
         return cls(description=description, identity=(url, key), variable=source if is_exported else "")
 
 
-@dataclass(frozen=True, kw_only=True)
-class Login:
-    """How a program logs in, and where it keeps the result."""
-
-    arguments: tuple[str, ...]
-    folder: str
-    """In the home. It also has the conversations, and setup and check must not see it."""
-    files: tuple[str, ...]
-    """What a login writes into the folder. The first has the credentials."""
-    variable: str
-    """Moves the folder."""
-    subfolder: str = ""
-    """Where the folder is then, below the variable's value."""
-    locks: tuple[str, ...] = ()
-    """The files in the folder that the program locks while it renews the credentials."""
-    account_keys: tuple[str, ...] = ()
-    """What describes the account in the other `files`, which are JSON."""
-
-
 class EntryKind(StrEnum):
     """The kinds of transcript entries."""
 

@@ -10,7 +10,7 @@ from postroom.programs import mail, opencode_settings
 from postroom.programs.arguments import option_value
 from postroom.programs.base import LONG_TOOL_TIMEOUT_S, MCP_COMMAND, MCP_VARIABLES, Program
 from postroom.programs.events import Event, describe_call
-from postroom.programs.model import Account, Denial, EntryKind, Login, TranscriptEntry, Trouble, TroubleKind, Usage
+from postroom.programs.model import Account, Denial, EntryKind, TranscriptEntry, Trouble, TroubleKind, Usage
 from postroom.programs.opencode_settings import CONFIG
 from postroom.programs.parser import ESTIMATE_MARGIN, MAX_TAIL, Parser
 from postroom.programs.profile_builder import HostEnvironment, ProfileBuilder
@@ -127,17 +127,7 @@ class Opencode(Program):
     reports_cost = True
     parser_class = OpencodeParser
     read_only_arguments = ("--agent", "plan")
-    login = Login(
-        arguments=("auth", "login"),
-        folder=".local/share/opencode",
-        files=("auth.json",),
-        variable="XDG_DATA_HOME",
-        subfolder="opencode",
-    )
-    other_folders = (".config/opencode", ".local/state/opencode", ".opencode", ".agents", ".claude")
-    key = "the provider's API key"
     tool_timeout_s = LONG_TOOL_TIMEOUT_S
-    resume_options = ("--session", "{}")
 
     def invocation(self, *, environment: Mapping[str, str], session: str | None = None) -> Invocation:
         """Add the MCP server and the mail plugin, and print the log, the only sign of a retried error."""

@@ -31,23 +31,10 @@ class _Model(NamedTuple):
 class Qwen(AcpProgram):
     """Alibaba's Qwen Code. It has only API keys, also for a subscription."""
 
-    conversations = ".qwen"
-    key = "the provider's API key"
-    resume_options = ("--resume", "{}")
-
     def _options(self) -> list[str]:
         """Turn off its automatic mode, in which a model would decide instead of the runner's rules."""
-        options = ["--acp"]
         has_mode = option_value(self.arguments, "--approval-mode") or {"--yolo", "-y"} & set(self.arguments)
-        if not has_mode:
-            options += ["--approval-mode", "default"]
-        if self.attachments:
-            options.append(f"--include-directories={self.attachments}")
-        return options
-
-    def _variables(self) -> dict[str, str]:
-        """Make it wait for MCP servers. By default, a first turn may lack Postroom's tools."""
-        return {"QWEN_CODE_LEGACY_MCP_BLOCKING": "1"}
+        return [] if has_mode else ["--approval-mode", "default"]
 
     def _find_accounts(self, host: HostEnvironment) -> Iterator[Account]:
         model = self._find_model(host)

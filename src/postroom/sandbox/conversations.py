@@ -8,11 +8,12 @@ from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.untrusted import UntrustedFolder
+from postroom.known_programs import KNOWN_PROGRAMS
 from postroom.sandbox.profile import LOGIN_MOUNT_POINT, StateFolder
 
 CONVERSATIONS = "conversations"
 MAX_ACCOUNT_BYTES = 16 * 1024 * 1024
-_INSTRUCTIONS = ("CLAUDE.md", "AGENTS.md", "AGENTS.override.md", "GEMINI.md", "QWEN.md", "copilot-instructions.md")
+_INSTRUCTIONS = {name for program in KNOWN_PROGRAMS for name in program.user_instructions}
 _COLLECTIONS = ("rules", "skill", "skills", "command", "commands", "agent", "agents")
 
 

@@ -5,11 +5,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from postroom.core.checks import Check, Service
+from postroom.sandbox.profile import MODEL_PREFIXES
 
 AGENT_VARIABLE = re.compile(
     r"PATH|HOME|PWD|SHELL|TMPDIR|PYTHON(PATH|HOME|WARNINGS)|NODE_(OPTIONS|EXTRA_CA_CERTS)|SSL_CERT_.*|(HTTPS?|ALL|NO)_PROXY"
-    r"|(GH|GITHUB)_TOKEN|(OPENROUTER|DEEPSEEK|GROQ|MISTRAL|OLLAMA|XAI)_.*"
-    r"|(POSTROOM|XDG|LD|DYLD|ANTHROPIC|CLAUDE|OPENAI|CODEX|GEMINI|GOOGLE|COPILOT|QWEN|OPENCODE|AWS|AZURE)_.*",
+    rf"|(GH|GITHUB)_TOKEN|(POSTROOM|XDG|LD|DYLD|GOOGLE|AWS|AZURE|{'|'.join(MODEL_PREFIXES)})_.*",
     re.IGNORECASE,
 )
 """Variables that decide how an agent program starts or finds its model, even by being set at all."""

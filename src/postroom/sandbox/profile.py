@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from postroom.known_programs import KNOWN_PROGRAMS
+
 PROXY_PORT = 31280
 """Where the proxy and its relays listen inside."""
 LOGIN_MOUNT_POINT = "/run/postroom/login"
@@ -13,14 +15,14 @@ OPENAI_KEYS = ("OPENAI_API_KEY", "CODEX_API_KEY")
 CREDENTIALS = (
     *ANTHROPIC_KEYS,
     *OPENAI_KEYS,
-    "CLAUDE_CODE_OAUTH_TOKEN",
-    "ANTHROPIC_CUSTOM_HEADERS",
-    "OPENCODE_AUTH_CONTENT",
-    "OPENCODE_CONFIG_CONTENT",
-    "COPILOT_GITHUB_TOKEN",
-    "COPILOT_PROVIDER_HEADERS",
+    *(name for program in KNOWN_PROGRAMS for name in program.variables.credentials),
 )
 """Variables that reach the sandbox only through a profile, even if the runner's `environment` has them."""
+MODEL_PREFIXES = (
+    "ANTHROPIC", "OPENAI", "OPENROUTER", "DEEPSEEK", "GROQ", "MISTRAL", "OLLAMA", "XAI",
+    *(program.variables.prefix for program in KNOWN_PROGRAMS if program.variables.prefix),
+)  # fmt: skip
+"""How the variables of model providers and of agent programs begin."""
 
 
 @dataclass(frozen=True, kw_only=True)

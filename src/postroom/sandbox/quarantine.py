@@ -8,7 +8,7 @@ from pathlib import Path
 
 from postroom.core.redaction import SECRET_NAME, find_in_setting, find_passwords
 from postroom.core.untrusted import UntrustedFolder
-from postroom.sandbox.profile import CREDENTIALS, SandboxProfile, StateFolder
+from postroom.sandbox.profile import CREDENTIALS, MODEL_PREFIXES, SandboxProfile, StateFolder
 
 _SECRET = re.compile(
     r".*(TOKEN|SECRETS?|PASSWORD|PASSWD|CREDENTIALS?|KEY|KEY_ID|_PAT|AUTH|CLIENT_CERT)(_.*)?", re.IGNORECASE
@@ -21,9 +21,7 @@ _OF_THE_MACHINE = re.compile(
     re.IGNORECASE,
 )
 """Variables with which tools find their installations, mirrors and certificates."""
-_OF_A_MODEL = re.compile(
-    r"(ANTHROPIC|CLAUDE|OPENAI|CODEX|GEMINI|COPILOT|QWEN|OPENCODE|OPENROUTER|DEEPSEEK|GROQ|MISTRAL|OLLAMA|XAI)_.*"
-)
+_OF_A_MODEL = re.compile(rf"({'|'.join(MODEL_PREFIXES)})_.*")
 _OF_A_CLOUD = re.compile(r"(AWS|AZURE|GOOGLE|CLOUD_ML)_.*")
 
 

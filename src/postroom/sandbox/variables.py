@@ -5,6 +5,7 @@ import shlex
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 
+from postroom.known_programs import KNOWN_PROGRAMS
 from postroom.sandbox.profile import CREDENTIALS, PROXY_PORT
 
 _SHORTEST_KEY = 8
@@ -12,10 +13,11 @@ _SHORTEST_KEY = 8
 _SECRET = re.compile(
     r"(?!POSTROOM_).*(TOKEN|SECRET|PASSWORD|PASSWD|CREDENTIALS?|_KEY|_KEY_ID|_PAT)(_.*)?", re.IGNORECASE
 )
+_PROGRAM_PATHS = [name for program in KNOWN_PROGRAMS for name in program.variables.paths]
 _OUTSIDE = re.compile(
     r"((.*_)?HTTPS?|ALL|NO|FTP|P?NPM_CONFIG|PIP|YARN)_PROXY|NPM_CONFIG_(NOPROXY|CACHE|PREFIX)|XDG_.*|TMP(DIR)?|TEMP|DISPLAY"
-    r"|DBUS_.*|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM(_CONFIG)?|COREPACK|CODEX|GEMINI_CLI|COPILOT|QWEN)_HOME"
-    r"|CLAUDE_CONFIG_DIR|OPENCODE_CONFIG(_DIR)?"
+    r"|DBUS_.*|VIRTUAL_ENV|.*_CACHE_(DIR|FOLDER)|(CARGO|GRADLE_USER|PNPM(_CONFIG)?|COREPACK)_HOME"
+    rf"|{'|'.join(_PROGRAM_PATHS)}"
     r"|GO(PATH|CACHE|MODCACHE|BIN)|UV_(PYTHON_INSTALL|TOOL)_DIR|UV_PROJECT_ENVIRONMENT|CONDA_PREFIX",
     re.IGNORECASE,
 )

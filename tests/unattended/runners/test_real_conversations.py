@@ -78,7 +78,7 @@ async def test_a_login_that_one_conversation_renews_serves_the_next(site):
         "codex": {"tokens": tokens, "last_refresh": "2020-01-01T00:00:00Z"},
         "opencode": {"openai": {"type": "oauth", "access": "old", "refresh": "r", "expires": 1}},
     }
-    login = program_for(site.program).login
+    login = program_for(site.program).headless.login
     file = folders_of(site.data, "fixer").login / login.folder / login.files[0]
     site.write(file, expired[site.program])
     site.write(".config/opencode/opencode.json", {"model": "openai/gpt-5.4"})

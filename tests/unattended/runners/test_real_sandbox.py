@@ -130,7 +130,7 @@ async def test_a_stored_subscription_reaches_its_host_and_the_check_lacks_it(sit
         ),
         "opencode": ({"openai": {"type": "oauth", "access": KEY, "refresh": "r", "expires": 4 * 10**12}}, []),
     }[site.program]
-    login = program_for(site.program).login
+    login = program_for(site.program).headless.login
     site.write(folders_of(site.data, "fixer").login / login.folder / login.files[0], content)
     site.daemon_variables["OPENAI_API_KEY"] = "stray-key"
     site.write(".config/opencode/opencode.json", {"model": "openai/gpt-5.4"})

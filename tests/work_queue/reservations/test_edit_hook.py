@@ -68,13 +68,14 @@ def test_doctor_reports_an_installation_without_the_hook_and_setup_replaces_it(t
         for file, data in plugin.build("claude", setup.server()).items():
             setup.write_file(file, data)
 
-    program = setup.PROGRAMS["claude"]._replace(settings=f"{tmp_path}/claude.json", folder=str(tmp_path))
+    program = setup.PROGRAMS["claude"]
+    monkeypatch.setenv("CLAUDE_CONFIG_DIR", str(tmp_path))
     (tmp_path / "settings.json").write_text('{"enabledPlugins": {"postroom@postroom": true}}')
     monkeypatch.setenv("POSTROOM_DATA", str(tmp_path))
     monkeypatch.setattr(doctor, "PROGRAMS", {"claude": program})
     monkeypatch.setattr(setup, "server", lambda: ["true"])
     with monkeypatch.context() as older:
-        older.setattr(plugin, "EDIT_TOOLS", {})
+        older.setitem(plugin.PLUGINS, "claude", plugin.PLUGINS["claude"]._replace(edit_tools=""))
         install()
     assert [(each.check, each.fix) for each in doctor.agents() if not each.ok] == [("hooks", "postroom setup claude")]
     assert [step.split()[0] for step in setup.plan(program, remove=False)] == ["remove", "install"]

@@ -11,16 +11,12 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.git.listings import Listings, TreeEntry
 from postroom.git.objects import read_blobs
 from postroom.git.repository import Git
+from postroom.known_programs import KNOWN_PROGRAMS
 from postroom.sandbox.shell import Shell
 
 MAX_BYTES = 16 * 1024 * 1024
-_NAMES = """
-    AGENTS.md AGENTS.override.md CLAUDE.md CLAUDE.local.md CONTEXT.md GEMINI.md QWEN.md
-    .agents .claude .codex .gemini .opencode .qwen .mcp.json opencode.json opencode.jsonc
-    .github/agents .github/copilot .github/copilot-instructions.md .github/hooks .github/instructions
-    .github/mcp.json .github/skills
-"""
-_LOADED = re.compile(f"(.*/)?({'|'.join(map(re.escape, _NAMES.split()))})(/.*)?", re.IGNORECASE | re.DOTALL)
+_NAMES = [name for program in KNOWN_PROGRAMS for name in program.project_files]
+_LOADED = re.compile(f"(.*/)?({'|'.join(map(re.escape, _NAMES))})(/.*)?", re.IGNORECASE | re.DOTALL)
 _IMPORT = re.compile(r"(?:(?<!\S)@|\{file:)((?:\\ |[^\s}])+)")
 """`@docs/style.md` in Markdown, and `{file:style.txt}` in the settings of opencode."""
 _MARKDOWN_NAME = re.compile(r"[\w./*-]+\.mdc?\b")

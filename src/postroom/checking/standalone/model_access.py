@@ -40,16 +40,17 @@ class ModelAccess:
         if not (program.is_known and (config.sandbox or config.wrapper)):
             return ""
         if config.sandbox and not (self._profile.reaches_model or self._login_folder):
-            return f"{program.executable} cannot reach its model from the sandbox: set {program.key}, or log in"
+            key = program.headless.key
+            return f"{program.executable} cannot reach its model from the sandbox: set {key}, or log in"
         if is_agreed or (config.sandbox and self._profile.relays):
             return ""
         dialog.say(
             "The reviewer runs the branch's code, which could then read that login. If the reviewer renews its copy "
-            f"of a login, you may have to log in again. A key in {program.key} would stay outside the sandbox."
+            f"of a login, you may have to log in again. A key in {program.headless.key} would stay outside the sandbox."
         )
         if dialog.may_ask and dialog.confirm("Do you trust this branch with the login?", default=False):
             return ""
-        return f"your login was not shared; agree with --share-login, or set {program.key}"
+        return f"your login was not shared; agree with --share-login, or set {program.headless.key}"
 
     @contextmanager
     def granted(self, shell: Shell) -> Iterator[Shell]:
@@ -70,7 +71,7 @@ class ModelAccess:
             delete(folder)
 
     def _copy_login(self, logins: Path) -> None:
-        login = self.program.login
+        login = self.program.headless.login
         delete(logins.parent)  # an earlier call may have been killed
         if login and self._login_folder:
             target = logins / login.folder
@@ -80,7 +81,7 @@ class ModelAccess:
     @cached_property
     def _login_folder(self) -> Path | None:
         """Where the login is that the sandbox needs: the runner's, or else the user's own."""
-        login = self.program.login
+        login = self.program.headless.login
         if not (login and self.config.sandbox) or self._profile.reaches_model:
             return None
         own = Path.home() / login.folder
@@ -94,9 +95,9 @@ class ModelAccess:
     @property
     def _runner_login(self) -> Path | None:
         runner = self.configuration.runner
-        if not (runner and self.program.login):
+        if not (runner and self.program.headless.login):
             return None
-        return folders_of(Path(self.config.data), runner.name).login / self.program.login.folder
+        return folders_of(Path(self.config.data), runner.name).login / self.program.headless.login.folder
 
     @cached_property
     def _profile(self) -> SandboxProfile:

@@ -9,6 +9,7 @@ from pydantic import BaseModel, ConfigDict, Field, RootModel
 
 from postroom.core import settings_loader
 from postroom.core.redaction import redact_command
+from postroom.known_programs import BY_NAME
 
 Pattern = re.Pattern[str]
 
@@ -52,7 +53,7 @@ class Screen:
 
 
 class Program(BaseModel):
-    """How to read one program's screen: a table of `programs.toml`, which says what the patterns mean."""
+    """How to read one program's screen: a table of the user's `programs.toml`, or a known program's `screen`."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -151,9 +152,12 @@ class Program(BaseModel):
 def load_programs(file: Path) -> list[Program]:
     """Return the known programs, and those of a user's own file; raise ValueError that names file, line and key."""
     programs: dict[str, Program] = {}
-    for source in (Path(__file__).with_name("programs.toml"), file):
-        values = settings_loader.read_toml(source)
-        programs |= settings_loader.check(RootModel[dict[str, Program]], values, source).root
+    for name, record in BY_NAME.items():
+        if record.screen:
+            defaults = {"title": record.title, "processes": [record.command]}
+            programs[name] = Program.model_validate({**defaults, **record.screen})
+    values = settings_loader.read_toml(file)
+    programs |= settings_loader.check(RootModel[dict[str, Program]], values, file).root
     return list(programs.values())
 
 

@@ -13,7 +13,6 @@ from postroom.programs.base import Program
 from postroom.programs.events import Event
 from postroom.programs.model import Denial, EntryKind, TranscriptEntry, Trouble, TroubleKind, Usage
 from postroom.programs.parser import Parser
-from postroom.programs.profile_builder import ProfileBuilder
 from postroom.programs.trouble import classify
 from postroom.sandbox.model import Invocation
 
@@ -114,21 +113,15 @@ class AcpProgram(Program):
             allow_tools=self.allow_tools,
             is_sandboxed=self.is_sandboxed,
         )
-        command = [*DRIVER, json.dumps(asdict(config)), self.executable, *self._options(), *self.arguments]
-        return Invocation(command=command, environment={**self._variables(), **environment})
+        command = [*DRIVER, json.dumps(asdict(config)), *self._command(*self._options())]
+        return Invocation(command=command, environment={**self.headless.environment, **environment})
 
     def _options(self) -> list[str]:
-        """Return what precedes the runner's arguments."""
+        """Return the options that a record cannot state, because they are computed."""
         return []
-
-    def _variables(self) -> dict[str, str]:
-        return {}
 
     def before_resuming(self, session: str) -> None:
         """Prepare the program's files. The driver calls this, so that it happens inside any sandbox."""
-
-    def _configure_sandbox(self, builder: ProfileBuilder) -> None:
-        builder.relay_sdk_variables()
 
     def permissions(self) -> str:
         """Describe the runner's rules."""

@@ -1,13 +1,21 @@
 """What a lifecycle hook reports, and what is stored about its session."""
 
-from typing import Annotated, Any, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import AliasChoices, BaseModel, BeforeValidator, Field
 
 from postroom.core.fields import Id
 from postroom.core.text import clean
+from postroom.known_programs import KNOWN_PROGRAMS
 
-Client = Literal["claude", "codex", "copilot", "qwen", "opencode"]
+CLIENTS = {
+    program.command: program for program in KNOWN_PROGRAMS if program.plugin or (program.setup and program.setup.script)
+}
+"""The programs that have hooks."""
+if TYPE_CHECKING:  # a type checker accepts no computed literal
+    Client = str
+else:
+    Client = Literal[*CLIENTS]
 Event = Literal["SessionStart", "UserPromptSubmit", "PreToolUse", "PostToolUse", "Stop"]
 
 

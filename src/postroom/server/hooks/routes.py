@@ -9,7 +9,7 @@ from fastapi import APIRouter, Request, Response
 
 import postroom.core.auth.routes
 from postroom.core.auth.model import Caller
-from postroom.core.caller import ASKS_PERMISSION, SESSIONS, identify
+from postroom.core.caller import ASKS_PERMISSION, identify
 from postroom.core.http.http import StrictRoute
 from postroom.core.http.services import services_of
 from postroom.core.process import find_process, is_alive
@@ -17,7 +17,7 @@ from postroom.errors import Invalid
 from postroom.mail.identity.model import Origin
 from postroom.queue.reservations.service import Reservations
 from postroom.server.hooks.edits import check_edit
-from postroom.server.hooks.model import Client, Event, Mail, MailRequest, Said
+from postroom.server.hooks.model import CLIENTS, Client, Event, Mail, MailRequest, Said
 from postroom.server.hooks.run_mail import RunMail
 from postroom.server.hooks.service import Hooks
 
@@ -41,6 +41,7 @@ async def hook(
 ) -> dict[str, Any] | Response:
     """Handle an agent program's lifecycle hook and return its output. Called by `postroom hook`."""
     hooks = services_of(request).find(Hooks)
+    program = CLIENTS[client]
     variables = request.headers.get("postroom-environment", "").split("\t")
     environment = dict(variable.split("=", 1) for variable in variables if "=" in variable)
     if client == "opencode":
@@ -61,8 +62,8 @@ async def hook(
             return Response()
         del hooks.origins[said.session]
     if event == "SessionStart" or said.session not in hooks.origins:
-        [session] = [variable for variable, prefix in SESSIONS.items() if prefix == f"{client}:"]
-        environment[session] = said.session  # so the ids are those that the session's commands and MCP server send
+        if variable := program.variables.session:  # so the ids are those that its commands and MCP server send
+            environment[variable] = said.session
         ids, directory, _ = await asyncio.to_thread(identify, int(environment.get("PPID", 0)), said.cwd, environment)
         hooks.origins[said.session] = Origin(tuple(ids), environment.get("POSTROOM_AGENT"), client, directory)
     origin = hooks.origins[said.session]
@@ -91,7 +92,7 @@ async def hook(
         return Response()
     if event == "Stop":
         return {"decision": "block", "reason": text}
-    if client == "copilot":
+    if program.plugin and program.plugin.has_flat_output:
         return {"additionalContext": text}
     return {"hookSpecificOutput": {"hookEventName": event, "additionalContext": text}}
 

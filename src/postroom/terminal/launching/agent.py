@@ -55,7 +55,7 @@ def start_agent(
     connection = _connect(setup_name, has_consent) if setup_name else Connection.UNKNOWN
 
     command = launch_options.avoid_shared_server(command)
-    command = launch_options.avoid_limit_dialog(command)
+    command = launch_options.add_terminal_options(command)
     if has_consent and connection in (Connection.TOOLS, Connection.PLUGIN):
         command = launch_options.approve_tools(command, has_plugin=connection is Connection.PLUGIN)
 

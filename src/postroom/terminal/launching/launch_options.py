@@ -7,17 +7,10 @@ from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.files import read_text
+from postroom.known_programs import find_record
 from postroom.terminal.setup import jsonc
 
 HELP_TIMEOUT_S = 30
-APPROVALS = {
-    "claude": "--allowedTools=mcp__postroom",
-    "copilot": "--allow-tool=postroom",
-    "qwen": "--allowed-tools=mcp__postroom",
-}
-"""Each adds to the user's own option of that name. Codex and opencode do not ask about Postroom's tools."""
-CLAUDE_PLUGIN_APPROVAL = "--allowedTools=mcp__plugin_postroom_postroom"
-NO_MODEL_OFFER = "--config=notice.hide_rate_limit_model_nudge=true"
 SESSION_COMMANDS = ("resume", "fork")
 """The subcommands of Codex that take the options of a new session."""
 UNLISTED_COMMANDS = ("remote-control", "rc")
@@ -26,10 +19,13 @@ UNLISTED_COMMANDS = ("remote-control", "rc")
 
 def approve_tools(command: Sequence[str], *, has_plugin: bool) -> list[str]:
     """Return the command with the option that allows Postroom's tools, if the program has one."""
-    name = Path(command[0]).name
-    if name not in APPROVALS:
+    program = find_record(command[0])
+    if program is None:
         return list(command)
-    return _add(command, CLAUDE_PLUGIN_APPROVAL if name == "claude" and has_plugin else APPROVALS[name])
+    option = program.approval
+    if has_plugin and program.plugin and program.plugin.approval:
+        option = program.plugin.approval
+    return _add(command, option) if option else list(command)
 
 
 def avoid_shared_server(command: Sequence[str]) -> list[str]:
@@ -43,9 +39,10 @@ def avoid_shared_server(command: Sequence[str]) -> list[str]:
     return _add(command, "--no-daemon")
 
 
-def avoid_limit_dialog(command: Sequence[str]) -> list[str]:
-    """Keep Codex from offering a cheaper model at a usage limit. Until a person answers that, it gets no message."""
-    return _add(command, NO_MODEL_OFFER) if Path(command[0]).name == "codex" else list(command)
+def add_terminal_options(command: Sequence[str]) -> list[str]:
+    """Return the command with the options that its program always gets, if there are any."""
+    program = find_record(command[0])
+    return _add(command, *program.terminal_options) if program and program.terminal_options else list(command)
 
 
 def may_bypass_permissions(command: Sequence[str], user_folder: Path) -> bool:
@@ -60,12 +57,12 @@ def may_bypass_permissions(command: Sequence[str], user_folder: Path) -> bool:
     return False
 
 
-def _add(command: Sequence[str], option: str) -> list[str]:
-    """Insert an option before the user's first one. In front of a prompt, it could take that as a further value."""
+def _add(command: Sequence[str], *options: str) -> list[str]:
+    """Insert options before the user's first one. In front of a prompt, they could take that as a further value."""
     position = next((index for index, word in enumerate(command) if word.startswith("-")), len(command))
     if position > 1 and command[1] not in SESSION_COMMANDS and command[1] in _list_subcommands(command[0]):
         return list(command)
-    return [*command[:position], option, *command[position:]]
+    return [*command[:position], *options, *command[position:]]
 
 
 def _list_subcommands(program: str) -> list[str]:

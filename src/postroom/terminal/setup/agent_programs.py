@@ -1,4 +1,4 @@
-"""Where each agent program keeps its settings, and the steps that add Postroom to them or remove it."""
+"""Read an agent program's settings, and plan the steps that add Postroom to them or remove it."""
 
 import json
 import os
@@ -19,22 +19,16 @@ import tomlkit
 from postroom.core.address import data_folder
 from postroom.core.files import decode, read_text, write_atomically
 from postroom.errors import Conflict, PostroomError, TooSlow
+from postroom.known_programs import BY_NAME
+from postroom.known_programs.record import Setup
 from postroom.terminal.setup import jsonc, plugin
+from postroom.terminal.setup.plugin import PLUGINS
 
 NAME = "postroom"
 TIMEOUT_S = 60
 """How long an agent program may take to change its settings."""
 GONE = "connected to a postroom that is gone"
-CODEX = "${CODEX_HOME:-~/.codex}"
-COPILOT = "${COPILOT_HOME:-~/.copilot}"
-GEMINI = "${GEMINI_CLI_HOME:-~}/.gemini"
-QWEN = "${QWEN_HOME:-~/.qwen}"
-CONFIG = "${XDG_CONFIG_HOME:-~/.config}"
-OPENCODE = f"{CONFIG}/opencode"
-OPENCODE_PLUGIN = "plugin/postroom.js"
-CODE = "~/Library/Application Support/Code" if sys.platform == "darwin" else f"{CONFIG}/Code"
-ENABLED = re.compile(r'"postroom(@postroom"(\s*:\s*true|\]\s+enabled\s*=\s*true)|",\s+"artifactGeneration")')
-"""What a program's file says when it has the plugin."""
+SCRIPT = "plugin/postroom.js"
 
 
 def _expand(path: str) -> Path:
@@ -47,53 +41,49 @@ class AgentProgram(NamedTuple):
 
     title: str
     command: str
-    settings: str
-    """The file with its MCP servers."""
-    folder: str
-    """Where it has skills."""
-    key: str = "mcpServers"
-    """What the servers are called in their file."""
+    setup: Setup
 
     @property
     def file(self) -> Path:
         """Return the file with its MCP servers."""
-        file = _expand(self.settings)
+        file = _expand(self.setup.file)
         return file if file.exists() else next(file.parent.glob(f"{file.name}c"), file)  # opencode.jsonc
 
     @property
     def home(self) -> Path:
         """Return the folder with its skills and plugins."""
-        return _expand(self.folder)
+        return _expand(self.setup.folder)
 
     @property
     def entry(self) -> dict[str, Any]:
         """Return what the file says of Postroom."""
-        if self.command == "opencode":
+        if self.setup.has_local_entries:
             return {"type": "local", "command": server()}
         return {"type": "stdio", "command": server()[0], "args": server()[1:]}
 
     @property
     def own_files(self) -> dict[Path, str]:
         """Return the files that are only for Postroom, each with its source in this package."""
-        folder = self.home
-        plugin = {folder / OPENCODE_PLUGIN: "opencode.js"} if self.command == "opencode" else {}
-        return {folder / "skills/postroom/SKILL.md": "skill.md", **plugin}
+        files = {self.home / "skills/postroom/SKILL.md": "skill.md"}
+        if self.setup.script:
+            files[self.home / SCRIPT] = self.setup.script
+        return files
 
     def read(self, file: Path) -> dict[str, Any]:
         """Return the settings in a file; raise Conflict if they are not valid JSON, JSONC or TOML."""
         try:
             text = read_text(file) if file.exists() else ""
             settings: dict[str, Any] = tomlkit.parse(text) if "toml" in file.name else jsonc.loads(text)
-            dict(settings.setdefault(self.key, {}).get(NAME) or {})
+            dict(settings.setdefault(self.setup.key, {}).get(NAME) or {})
         except (OSError, ValueError) as error:
             raise self.refuse(f"cannot be read ({error})") from None
         except (TypeError, AttributeError):
-            raise self.refuse(f'is not an object with servers under "{self.key}"') from None
+            raise self.refuse(f'is not an object with servers under "{self.setup.key}"') from None
         return settings
 
     def find_server(self) -> list[str] | None:
         """Return the command by which the program starts Postroom, or None if it does not know Postroom."""
-        entry = self.read(self.file)[self.key].get(NAME)
+        entry = self.read(self.file)[self.setup.key].get(NAME)
         if entry is None:
             return None
         command, args = entry.get("command", []), entry.get("args", [])
@@ -101,10 +91,11 @@ class AgentProgram(NamedTuple):
 
     def find_plugin(self) -> list[str] | None:
         """Return the command by which the program's plugin starts Postroom, or None if it has no plugin."""
-        name, *_ = PLUGINS.get(self.command, [""])
-        file = self.home / name
+        if self.command not in PLUGINS:
+            return None
+        file = self.home / PLUGINS[self.command].file
         try:
-            if not file.is_file() or not ENABLED.search(read_text(file)):
+            if not file.is_file() or not re.search(PLUGINS[self.command].enabled, read_text(file)):
                 return None
         except ValueError as error:
             raise Conflict(f"{file}: {error}") from None
@@ -113,9 +104,9 @@ class AgentProgram(NamedTuple):
 
     def lacks_edit_hook(self) -> bool:
         """Return whether the program supports the hook for file reservations, but was set up without it."""
-        if self.command == "opencode":
-            file = self.home / OPENCODE_PLUGIN
-        elif self.command in plugin.EDIT_TOOLS:
+        if self.setup.script:
+            file = self.home / SCRIPT
+        elif self.command in PLUGINS and PLUGINS[self.command].edit_tools:
             file = plugin.find_folder(self.command) / plugin.HOOKS
         else:
             return False
@@ -124,29 +115,14 @@ class AgentProgram(NamedTuple):
     def refuse(self, why: str) -> PostroomError:
         """Return the error for a file that only its user should change."""
         entry = json.dumps({NAME: self.entry}, indent=2)
-        return Conflict(f"{self.file} {why}, so it was left alone", hint=f'edit "{self.key}" there yourself:\n{entry}')
+        hint = f'edit "{self.setup.key}" there yourself:\n{entry}'
+        return Conflict(f"{self.file} {why}, so it was left alone", hint=hint)
 
 
 PROGRAMS = {
-    "claude": AgentProgram(
-        "Claude Code", "claude", "${CLAUDE_CONFIG_DIR:-~}/.claude.json", "${CLAUDE_CONFIG_DIR:-~/.claude}"
-    ),
-    "codex": AgentProgram("Codex", "codex", f"{CODEX}/config.toml", CODEX, "mcp_servers"),
-    "opencode": AgentProgram("opencode", "opencode", f"{OPENCODE}/opencode.json", OPENCODE, "mcp"),
-    "gemini": AgentProgram("Gemini CLI", "gemini", f"{GEMINI}/settings.json", GEMINI),
-    "copilot": AgentProgram("Copilot CLI", "copilot", f"{COPILOT}/mcp-config.json", COPILOT),
-    "cursor": AgentProgram("Cursor", "cursor-agent", "~/.cursor/mcp.json", "~/.cursor"),
-    "qwen": AgentProgram("Qwen Code", "qwen", f"{QWEN}/settings.json", QWEN),
-    "vscode": AgentProgram("VS Code", "code", f"{CODE}/User/mcp.json", COPILOT, "servers"),
+    name: AgentProgram(record.title, record.command, record.setup) for name, record in BY_NAME.items() if record.setup
 }
-ADD, FORGET = "plugin marketplace add {}; plugin", "postroom@postroom; plugin marketplace remove postroom"
-PLUGINS = {
-    "claude": ("settings.json", f"{ADD} install postroom@postroom", f"plugin uninstall {FORGET}"),
-    "codex": ("config.toml", f"{ADD} add postroom@postroom", f"plugin remove {FORGET}"),
-    "copilot": ("settings.json", f"{ADD} install postroom@postroom", f"plugin uninstall {FORGET}"),
-    "qwen": ("extension-store/state.json", "extensions install {}:postroom --consent", "extensions uninstall postroom"),
-}
-"""The programs with hooks: the file that names their plugins, and their commands to add one and to remove it."""
+"""The programs that `postroom setup` can connect."""
 
 
 def describe(program: AgentProgram) -> str:
@@ -183,12 +159,12 @@ def plan(program: AgentProgram, remove: bool) -> dict[str, Callable[[], None]]:
 
 def _change_plugin(command: str, files: dict[Path, bytes]) -> None:
     """Install the plugin that has these files, or remove it if there are none."""
-    _, add, remove = PLUGINS[command]
+    subcommands = PLUGINS[command].install if files else PLUGINS[command].uninstall
     folder = plugin.find_folder(command)
     data_folder().mkdir(0o700, parents=True, exist_ok=True)  # the daemon may not have run yet
     for file, data in files.items():
         write_file(file, data)
-    for words in (add if files else remove).split("; "):
+    for words in subcommands:
         _run([command, *(word.format(folder) for word in words.split())])
     if not files:
         shutil.rmtree(folder, ignore_errors=True)
@@ -228,11 +204,11 @@ def change_entry(program: AgentProgram, entry: dict[str, Any] | None) -> None:
 
 def _edit(program: AgentProgram, entry: dict[str, Any] | None) -> str:
     """Return the text of the settings with or without the server. Comments and layout are kept."""
-    file, path = program.file, (program.key, NAME)
+    file, path = program.file, (program.setup.key, NAME)
     if file.suffix == ".toml":
         settings = program.read(file)
-        settings[program.key].pop(NAME, None)
-        settings[program.key] |= {NAME: entry} if entry else {}
+        settings[program.setup.key].pop(NAME, None)
+        settings[program.setup.key] |= {NAME: entry} if entry else {}
         return tomlkit.dumps(settings)
     text = decode(file.read_bytes()) if file.exists() else ""
     return jsonc.put(text, path, entry) if entry else jsonc.remove(text, path)

@@ -7,10 +7,10 @@ from importlib.metadata import version
 from pathlib import Path
 
 from postroom.core.address import data_folder
+from postroom.known_programs import KNOWN_PROGRAMS
 
 EVENTS = ("SessionStart", "UserPromptSubmit", "PostToolUse", "Stop")
-EDIT_TOOLS = {"claude": "Edit|MultiEdit|Write|NotebookEdit", "codex": "apply_patch|Bash", "qwen": "^(edit|write_file)$"}
-"""The tools before which the edit hook runs. Codex also takes `apply_patch` as a shell command."""
+PLUGINS = {program.command: program.plugin for program in KNOWN_PROGRAMS if program.plugin}
 HOOKS = "postroom/hooks/hooks.json"
 ABOUT = "postroom/.claude-plugin/plugin.json"
 HOOK_SCRIPT = Path(__file__).parents[2] / "cli/hook.py"
@@ -33,17 +33,16 @@ def build(client: str, server: list[str]) -> dict[Path, bytes]:
         "alwaysLoad": True,  # else Claude Code has to search for them
         "alwaysLoadTools": True,  # the same for Qwen Code
         "default_tools_approval_mode": "approve",  # else `codex exec` refuses them
+        **PLUGINS[client].server_fields,
     }
-    if client == "codex":
-        tools["env_vars"] = ["POSTROOM_URL", "POSTROOM_TOKEN", "TMUX", "TMUX_PANE"]
     command = shlex.join(["env", f"POSTROOM_DATA={data}", sys.executable, "-I", "-S", str(HOOK_SCRIPT), client])
     hooks: dict[str, list[dict[str, object]]] = {
         event: [{"hooks": [{"type": "command", "command": f"{command} {event}", "timeout": 3}]}] for event in EVENTS
     }
-    if client in EDIT_TOOLS:
+    if edit_tools := PLUGINS[client].edit_tools:
         # Python exits with 2 if Postroom was uninstalled, and that status would block every edit.
         edit_hook = {"type": "command", "command": f"{command} PreToolUse || true", "timeout": 3}
-        hooks["PreToolUse"] = [{"matcher": EDIT_TOOLS[client], "hooks": [edit_hook]}]
+        hooks["PreToolUse"] = [{"matcher": edit_tools, "hooks": [edit_hook]}]
     offer = {"name": "postroom", "owner": {"name": "Postroom"}, "plugins": [{**about, "source": "./postroom"}]}
     written = {
         ".claude-plugin/marketplace.json": offer,

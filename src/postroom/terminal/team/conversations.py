@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from postroom.core.console import warn
+from postroom.programs import program_for
 from postroom.programs.claude import ClaudeParser
 from postroom.programs.codex import CodexParser
 from postroom.programs.events import Event
@@ -54,14 +55,13 @@ def _read_records(file: Path, parser: Parser, spans: Sequence[tuple[float, float
 def find_resume_command(command: Sequence[str], worktree: Path) -> list[str] | None:
     """Return the command with which the program returns to its conversation in this worktree, if there is one."""
     program = Path(command[0]).name
-    if program not in _RESUMING:
+    if program not in _LISTERS:
         return None
-    option, list_conversations = _RESUMING[program]
     made_at = (worktree / ".git").stat().st_mtime  # an earlier worktree may have had the same path
     try:
-        for conversation in list_conversations(command[0], worktree, made_at):
+        for conversation in _LISTERS[program](command[0], worktree, made_at):
             if Path(conversation.directory).is_relative_to(worktree):
-                return [command[0], option, conversation.id, *command[1:]]
+                return [command[0], *program_for(program).resume_options(conversation.id), *command[1:]]
     except (OSError, subprocess.SubprocessError, ValueError, LookupError, TypeError) as error:
         warn(f"the conversations of {program} cannot be read: {error}")
     return None
@@ -109,8 +109,8 @@ def _read_entries(file: Path) -> Iterator[dict[str, Any]]:
                 yield json.loads(line)
 
 
-_RESUMING: dict[str, tuple[str, Callable[[str, Path, float], Iterator[_Conversation]]]] = {
-    "claude": ("--resume", _list_of_claude),
-    "codex": ("resume", _list_of_codex),
-    "opencode": ("--session", _list_of_opencode),
+_LISTERS: dict[str, Callable[[str, Path, float], Iterator[_Conversation]]] = {
+    "claude": _list_of_claude,
+    "codex": _list_of_codex,
+    "opencode": _list_of_opencode,
 }

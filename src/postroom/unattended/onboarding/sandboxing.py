@@ -40,7 +40,7 @@ def list_logins(runner: Runner, data: Path) -> list[str]:
         return []
     commands = []
     for position, variant in enumerate(variants(runner)):
-        if program_of(variant).login and needs_login(variant, data):
+        if program_of(variant).headless.login and needs_login(variant, data):
             command = f"postroom runner login {runner.name}"
             if position > 0:
                 command += f" --program {name_of(variant.program)}"

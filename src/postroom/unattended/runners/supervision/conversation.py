@@ -158,8 +158,8 @@ class AgentConversation:
         has_login = self._program.has_login(isolation.variables, isolation.config.folders.login)
         if has_login and trouble.kind is not TroubleKind.LOGIN:
             return result
-        advice = f"The sandbox needs {self._program.key}"
-        if self._program.login:
+        advice = f"The sandbox needs {self._program.headless.key}"
+        if self._program.headless.login:
             advice += f" or a login of its own: postroom runner login {self._job.config.runner}"
             if self._job.slot.position:
                 advice += f" --program {Path(self._job.config.program).name}"

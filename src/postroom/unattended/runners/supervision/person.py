@@ -174,7 +174,7 @@ class InteractiveSession:
 
     @property
     def _has_conversation(self) -> bool:
-        return bool(self._session and self._program.resume_options)
+        return bool(self._session and self._program.headless.resume_options)
 
 
 class _SessionObserver(Observer):

@@ -1,0 +1,5 @@
+"""Aider, of which Postroom knows only the process."""
+
+from postroom.known_programs.record import KnownProgram
+
+PROGRAM = KnownProgram(title="Aider", command="aider")

@@ -1,0 +1,5 @@
+"""Amp, of which Postroom knows only the process."""
+
+from postroom.known_programs.record import KnownProgram
+
+PROGRAM = KnownProgram(title="Amp", command="amp")
