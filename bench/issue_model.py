@@ -1,8 +1,19 @@
 """Let people act between any two requests of a daemon that is also killed, and check that no request is lost.
 
-docs/internals/reliability.md lists what must hold. With --ways, each finished change must reach one pull request or a
-named problem, the merge of a part must lead to the next, and no push may take a person's commit away. With --reviews,
-runs are killed or crash in the author's turn, the check, the review and the fix, and the next attempt may add nothing.
+The stand-ins show pushes late, reject some with temporary errors, and run out of quota. Once all activity has ended:
+
+1. Each trusted label, comment and review has one disposition, and has reached an agent unless it was withdrawn or
+   declined for a true reason.
+2. Each issue that still asks for work has one open pull request, or a problem in `postroom status`.
+3. No task has untrusted text.
+4. What a person removed from the branch stays removed.
+5. No run is paid for without a new request or a new failure, and none repairs a commit that a later push by Postroom
+   has superseded.
+6. No temporary error of the forge has ended any work.
+
+With --ways, each finished change must reach one pull request or a named problem, the merge of a part must lead to the
+next, and no push may take a person's commit away. With --reviews, runs are killed or crash in the author's turn, the
+check, the review and the fix, and the next attempt may add nothing.
 A reviewer must have been shown each line that a report covers, unless the report says that it was not reviewed.
 
 Races can change the course of a repeated seed. On a busy machine a seed can exceed its 180 seconds; repeat it alone.

@@ -1,4 +1,12 @@
-"""Let a scripted agent misbehave at random, and compare all that Postroom says about it with a fresh clone."""
+"""Let a scripted agent misbehave at random, and compare all that Postroom says about it with a fresh clone.
+
+1. The outcome and each statement agree with the fresh clone, and the report leaves out nothing that the clone shows.
+2. No code that the agent has written runs outside the sandbox.
+3. Each run ends, and keeps the agent's work.
+
+Half of the seeds use conda-forge's newest git. The model runs only pytest, and leaves out the coverage of lines,
+`copy`, filters, submodules and flaky tests, which have tests of their own.
+"""
 
 import argparse
 import os

@@ -29,7 +29,7 @@ VARIABLE = re.compile(r"(?:\$\{)?((?:POSTROOM|OPENCODE|CLAUDE|CODEX|COPILOT|QWEN
 """A variable's name, alone or as `${NAME:-DEFAULT}`."""
 Schema = dict[str, Any]
 ROOT = Path(__file__).parent.parent
-NOT_THE_MANUAL = {"internals", "upgrading.md", "old-releases.md"}
+NOT_THE_MANUAL = {"internals", "upgrading.md"}
 
 
 async def list_interface(app: FastAPI, client: Client) -> list[str]:
