@@ -37,23 +37,52 @@ def introduce(context: click.Context) -> str:
     return f"## {name}"
 
 
-def describe(context: click.Context) -> str:
-    """Return a command's help text and options."""
-    command = context.command
-    records = [record for record in list_options(context) if record != JSON_OPTION and not is_paging(record)]
+def describe_command(command: click.Command) -> str:
+    """Return a command's help text."""
     blocks = []
     for text in filter(None, (command.help, command.epilog)):
         for paragraph in inspect.cleandoc(text).split("\n\n"):
             blocks.append(f"```{paragraph[1:]}\n```" if paragraph.startswith("\b") else paragraph)
+    return "\n\n".join(blocks)
+
+
+def describe_options(context: click.Context, first_commands: dict[tuple[str, str], str]) -> str:
+    """Return a command's options as a list. One that an earlier command has too is only named."""
     items = []
-    for option, text in records:
-        if text:
+    shared: dict[str, list[str]] = {}
+    for record in list_options(context):
+        option, text = record
+        if record == JSON_OPTION or is_paging(record):
+            continue
+        first_command = first_commands[record]
+        if text and first_command != context.command_path:
+            shared.setdefault(first_command, []).append(f"`{option}`")
+        elif text:
             items.append(f"- `{option}`: {' '.join(text.split())}")
         elif option.startswith("-"):
             items.append(f"- `{option}`")
-    if items:
-        blocks.append("\n".join(items))
-    return "\n\n".join(blocks)
+    for command, options in shared.items():
+        items.append(f"- {', '.join(options)}: As for `{command.removeprefix('postroom ')}`.")
+    return "\n".join(items)
+
+
+def describe_commands(contexts: list[click.Context]) -> list[str]:
+    """Return the blocks of all commands' sections."""
+    blocks = []
+    first_names: dict[click.Command, str] = {}
+    first_commands: dict[tuple[str, str], str] = {}
+    for context in contexts:
+        blocks.append(introduce(context))
+        first_name = first_names.setdefault(context.command, context.command_path)
+        if first_name != context.command_path:
+            blocks.append(f"The same as `{first_name}`.")
+            continue
+        for record in list_options(context):
+            first_commands.setdefault(record, context.command_path)
+        blocks.append(describe_command(context.command))
+        if options := describe_options(context, first_commands):
+            blocks.append(options)
+    return blocks
 
 
 def describe_json(contexts: list[click.Context]) -> str:
@@ -81,13 +110,6 @@ def render() -> str:
         index.append(f"| {title} | {', '.join(f'[{name}](#postroom-{name})' for name in names)} |")
     aliases = f"Aliases: {', '.join(f'`{alias}` for `{name}`' for alias, name in ALIASES.items())}."
     contexts = [context for root in console_scripts() for context in walk_commands(root)]
-    sections = []
-    first_names: dict[str, str] = {}
-    for context in contexts:
-        text = describe(context)
-        first_name = first_names.setdefault(text, context.command_path)
-        if first_name != context.command_path:
-            text = f"The same as `{first_name}`."
-        sections += [introduce(context), text]
+    sections = describe_commands(contexts)
     shared_options = [describe_json(contexts), describe_paging(contexts)]
     return "\n\n".join(["\n".join(index), aliases, *shared_options, *sections]) + "\n"

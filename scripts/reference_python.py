@@ -1,4 +1,4 @@
-"""The Python reference. It reads the source, where the spellings of older releases do not appear."""
+"""Render docs/reference/python.md from the source, which has the docstrings of attributes too."""
 
 import ast
 import re
@@ -48,13 +48,23 @@ def _class(node: ast.ClassDef) -> Iterator[str]:
     if attributes and name != "NewTodo":  # its fields are the arguments of `create`
         if "__init__" in methods and name == node.name:  # the constructor's arguments may precede them
             yield "Attributes:"
-        yield "\n".join(attributes)
+        yield _list_attributes(attributes)
     for method in sorted(methods.values(), key=lambda each: each.lineno):
         if not method.name.startswith("_") and not method.decorator_list:
             yield from _function(f"{name}.{method.name}", method, method)
 
 
-def _attributes(node: ast.ClassDef) -> Iterator[str]:
+def _list_attributes(attributes: list[tuple[str, str]]) -> str:
+    """Return a list whose first item has all attributes that need no explanation."""
+    plain = [f"`{declaration}`" for declaration, note in attributes if not note]
+    items = [f"`{declaration}`. {note}" for declaration, note in attributes if note]
+    if plain:
+        items.insert(0, ", ".join(plain))
+    return "\n".join(f"- {item}" for item in items)
+
+
+def _attributes(node: ast.ClassDef) -> Iterator[tuple[str, str]]:
+    """Yield each public attribute's declaration and docstring."""
     for each, following in zip(node.body, [*node.body[1:], None], strict=True):
         match each:
             case ast.AnnAssign(target=ast.Name(id=name)):
@@ -66,7 +76,7 @@ def _attributes(node: ast.ClassDef) -> Iterator[str]:
             case _:
                 continue
         if not name.startswith("_"):
-            yield f"- `{name}{rest}`" + (f". {note}" if note else "")
+            yield name + rest, " ".join((note or "").split())
 
 
 def _function(name: str, function: Function | None, documented: ast.ClassDef | Function) -> Iterator[str]:
@@ -82,6 +92,7 @@ def _function(name: str, function: Function | None, documented: ast.ClassDef | F
 def _signature(name: str, function: Function) -> str:
     parameters = re.sub(r"^self(, /)?(, )?|, \*\*\w+: Never", "", ast.unparse(function.args))
     parameters = re.sub(r": '([^']+)'", r": \1", parameters).replace("=", " = ")
+    parameters = parameters.replace(" | None = None", " = None")  # the page's introduction says this once
     prefix = "async " if isinstance(function, ast.AsyncFunctionDef) else ""
     returns = "" if function.name == "__init__" else f" -> {_source(function.returns)}"
     unbreakable = re.sub(r"(?<!,) ", "\xa0", f"{prefix}{name}({parameters}){returns}")
