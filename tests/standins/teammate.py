@@ -11,6 +11,8 @@ import sys
 from pathlib import Path
 
 STEPS = {"Store gift cards": "ann", "Pay with a card": "bob"}
+SMALL_WORK = {"Round the total": "rounding", "Cards should expire": "expiry"}
+"""The task and the review that the lead answers itself, each with the module that it writes."""
 MODULE = "def amount():\n    return 1\n"
 TEST = "import {name}\n\n\ndef test_{name}():\n    assert {name}.amount() == 1\n"
 
@@ -19,17 +21,24 @@ def run(command, stdin=""):
     return subprocess.run(command, shell=True, input=stdin, capture_output=True, text=True, check=True).stdout
 
 
+def commit_module(name):
+    Path(f"{name}.py").write_text(MODULE)
+    Path(f"test_{name}.py").write_text(TEST.format(name=name))
+    run(f"git add . && git commit --allow-empty -m {name}")
+
+
 def do_step(id):
     todo = json.loads(run(f"postroom todo claim {id} --json"))
-    if "given you this task" in str(todo["payload"]) and not todo["after"]:
+    payload = str(todo["payload"])
+    modules = [name for words, name in SMALL_WORK.items() if words in payload]
+    if modules:
+        commit_module(modules[0])
+    elif "given you this task" in payload and not todo["after"]:
         for title, assignee in STEPS.items():
             run(f"postroom todo create {todo['queue']} '{title}' --for {assignee} --plan {id}")
         return
-    if not todo["after"]:
-        name = todo["title"].split()[-1]
-        Path(f"{name}.py").write_text(MODULE)
-        Path(f"test_{name}.py").write_text(TEST.format(name=name))
-        run(f"git add . && git commit --allow-empty -m {name}")
+    elif not todo["after"]:
+        commit_module(todo["title"].split()[-1])
     run(f"postroom todo complete {id} --result 'Gift cards work.'")
 
 

@@ -12,8 +12,12 @@ from requirements import require
 from system.reader import Reader
 
 ROOT = Path(__file__).parents[2]
-PAGES = [page for page in sorted(ROOT.glob("docs/*/*.md")) if "```console" in page.read_text()]
-SELF_CONTAINED = (ROOT / "docs/terminal/programs.md", ROOT / "docs/terminal/guide.md")
+TERMINAL_GUIDE = ROOT / "docs/terminal/guide.md"
+"""It has a test of its own, in which a colleague reviews and merges."""
+PAGES = [
+    page for page in sorted(ROOT.glob("docs/*/*.md")) if "```console" in page.read_text() and page != TERMINAL_GUIDE
+]
+SELF_CONTAINED = (ROOT / "docs/terminal/programs.md",)
 """The pages that begin on a new machine. The others may assume a daemon."""
 SHOP = {
     ".gitignore": "__pycache__\n.venv\n",
@@ -26,7 +30,7 @@ class Cart(unittest.TestCase):
 }
 WAITS = {
     "sleep 8h": "until postroom runner runs | grep -q done; do sleep 1; done",
-    "$ postroom plan show\n": "$ until postroom plan list | grep -q done; do sleep 1; done; postroom plan show\n",
+    "$ postroom plan show\n": "$ while postroom plan list | grep -q running; do sleep 1; done; postroom plan show\n",
 }
 """Where a reader waits for agents."""
 
@@ -76,13 +80,29 @@ def test_a_page_shows_what_happens(page, reader, request):
         server = request.getfixturevalue("postgres")
         reader.environment |= {"PGHOST": server.partition("host=")[2], "PGUSER": "postgres"}
         reader.environment["PATH"] = f"{reader.programs}:{find_programs()}:{os.environ['PATH']}"
-    if "$ postroom plan publish" in text:
-        clone_shop(reader, request.getfixturevalue("gitea"))
-    else:
-        make_shop(reader)
+    make_shop(reader)
     if page not in SELF_CONTAINED and "$ postroom serve" not in text:
         reader.type("postroom serve", "Postroom listens")
     reader.follow(text)
+
+
+@pytest.mark.journey
+@pytest.mark.matrix
+def test_the_terminal_guide_shows_a_day_with_a_review_and_a_second_task(reader, gitea):
+    first_task, review, second_task = re.split("## (?:Answer a review|Give the next task)", read_page(TERMINAL_GUIDE))
+    clone_shop(reader, gitea)
+    reader.follow(first_task)
+    [first] = gitea.pulls()
+
+    gitea.review(first.ref, "Cards should expire after a year.")
+    reader.follow(review)
+    gitea.merge(first.ref)
+    reader.follow(second_task)
+
+    [second] = [pull for pull in gitea.pulls() if pull.state == "open"]
+    gitea.clone(reader.home / "fresh")
+    changed = reader.run(f"cd fresh; git diff --name-only origin/main origin/{second.head}")
+    assert changed.split() == ["rounding.py", "test_rounding.py"]
 
 
 @pytest.mark.journey
