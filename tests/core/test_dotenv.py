@@ -72,6 +72,24 @@ def test_a_value_gets_other_quotes_only_if_it_needs_them(tmp_path, old, value, n
     assert file.read_text() == new
 
 
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "cp1252"])
+def test_a_file_keeps_its_encoding(tmp_path, encoding):
+    file = tmp_path / ".env"
+    file.write_text("PORT=3000\nNAME=café\n", encoding=encoding)
+    assert dict(read_values(file))["PORT"] == "3000"
+    replace_values(file, {"PORT": "20010"})
+    assert file.read_bytes() == "PORT=20010\nNAME=café\n".encode(encoding)
+
+
+def test_an_encrypted_file_has_no_values_and_stays_as_it_is(tmp_path):
+    file = tmp_path / ".env"
+    content = b"\0GITCRYPT\0\xd8\x01\x02"
+    file.write_bytes(content)
+    assert read_values(file) == []
+    replace_values(file, {"PORT": "20010"})
+    assert file.read_bytes() == content
+
+
 def test_a_variable_whose_line_cannot_be_parsed_is_named(tmp_path):
     file = tmp_path / ".env"
     file.write_text('PORT="3000\nHOST=x\n')

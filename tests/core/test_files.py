@@ -8,12 +8,12 @@ from subprocess import TimeoutExpired
 import pytest
 
 from postroom.core.address import find_daemon
-from postroom.core.files import read_text, warn_on_error, write_atomically
+from postroom.core.files import decode, read_text, warn_on_error, write_atomically
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.repository import GitError
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be", "utf-32-le"])
 @pytest.mark.parametrize("bom", ["", "\ufeff"])
 @pytest.mark.parametrize("newline", ["\n", "\r\n", "\r"])
 def test_encodings_and_line_endings(tmp_path, encoding, bom, newline):
@@ -25,6 +25,16 @@ def test_a_legacy_code_page_is_refused_with_the_line(tmp_path):
     (tmp_path / "file").write_text("tea\ncafé\n", encoding="cp1252")
     with pytest.raises(ValueError, match="line 2 is not valid UTF-8"):
         read_text(tmp_path / "file")
+
+
+@pytest.mark.parametrize(("encoding", "bad"), [("utf-8-sig", b"\xe9"), ("utf-16", b"\xd8\xd8")])
+def test_the_line_of_a_mistake_is_right_after_a_byte_order_mark(encoding, bad):
+    with pytest.raises(ValueError, match="line 4 is not valid UTF-"):
+        decode("a\n\n\n".encode(encoding) + bad)
+
+
+def test_a_text_for_a_search_has_its_bad_bytes_replaced():
+    assert decode("café\n".encode("cp1252"), errors="replace") == "caf\ufffd\n"
 
 
 def test_connection_variables_and_the_token_file_may_end_in_cr(tmp_path, monkeypatch):

@@ -158,7 +158,7 @@ def _parse_value(text: str, suffix: str) -> Any:
     if suffix == ".json":
         return read_json(text)
     try:
-        value = read_json(text.removeprefix("\ufeff"))  # "$(cat FILE)" keeps a byte order mark
+        value = read_json(text)
     except ValueError as error:
         is_json_lines = isinstance(error, json.JSONDecodeError) and error.msg == "Extra data"
         if not suffix and not is_json_lines and re.match(r'\s*[\[{][\s\[{]*"', text):

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from postroom.core.files import write_atomically
+from postroom.core.files import EncodingError, decode, encode_like, write_atomically
 from postroom.errors import Invalid
 
 _PLAIN = re.compile(r"[\w@%+=:,./?-]")
@@ -49,7 +49,7 @@ def is_settings_file(path: str) -> bool:
 
 def read_values(file: Path) -> list[tuple[str, str]]:
     """Return the name and the value of each assignment."""
-    return parse_values(os.fsdecode(file.read_bytes()))
+    return parse_values(_decode(file.read_bytes()))
 
 
 def parse_values(text: str) -> list[tuple[str, str]]:
@@ -65,7 +65,8 @@ def replace_values(file: Path, values: Mapping[str, str]) -> None:
     if not (values and file.is_file()):
         return
     status = file.stat()
-    old = os.fsdecode(file.read_bytes())
+    content = file.read_bytes()
+    old = _decode(content)
     new = old
     assignments = [assignment for assignment in _find_assignments(old) if assignment.name in values]
     for assignment in reversed(assignments):
@@ -75,8 +76,16 @@ def replace_values(file: Path, values: Mapping[str, str]) -> None:
         quoted = _quote(values[assignment.name], old=assignment.read(old), quote=assignment.quote)
         new = new[: assignment.start] + quoted + new[assignment.end :]
     if new != old:
-        write_atomically(file, os.fsencode(new), mode=stat.S_IMODE(status.st_mode))
+        write_atomically(file, encode_like(new, content), mode=stat.S_IMODE(status.st_mode))
         os.utime(file, ns=(status.st_atime_ns, status.st_mtime_ns))
+
+
+def _decode(content: bytes) -> str:
+    """Return a file's text. The bytes of a legacy code page are kept, since they may be part of a password."""
+    try:
+        return decode(content, errors="surrogateescape")
+    except EncodingError:  # a binary file, such as one that git-crypt has not decrypted
+        return ""
 
 
 def _quote(value: str, *, old: str, quote: str) -> str:
@@ -118,7 +127,7 @@ def _simplify(text: str) -> str:
 
     Those are `A: 1`, `A:=1`, `A='C:\\'`, `A="1";` and `export A=1 B=2`. Without escapes, values keep their lengths.
     """
-    text = text.replace("\r", "\n").replace("\ufeff", " ")
+    text = text.replace("\r", "\n").replace("\ufeff", " ")  # files joined by `cat` keep their byte order marks
     text = _COLON.sub(lambda match: match[1] + (" =" if match[2] == "=" else "= "), text)
     text = _LAST_BACKSLASH.sub(r"\1_", text)
     text = re.sub(r"\\.?", lambda escape: "_" * len(escape[0]), text)

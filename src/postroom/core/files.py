@@ -1,7 +1,7 @@
 """Read the text files that users write, whichever editor or shell saved them, and write files atomically."""
 
-import codecs
 import errno
+import json
 import os
 import re
 import sys
@@ -36,9 +36,9 @@ def expand_path(path: str | Path) -> Path:
     return Path(path if os.path.exists(path) else os.path.expanduser(path))
 
 
-def read_text(file: Path) -> str:
-    """Return a file's text with LF line endings. Raise OSError, or ValueError as `decode` does."""
-    return normalize_newlines(decode(file.read_bytes()))
+def read_text(file: Path, *, errors: str = "strict") -> str:
+    """Return a file's text with LF line endings. Raise OSError, or EncodingError as `decode` does."""
+    return normalize_newlines(decode(file.read_bytes(), errors=errors))
 
 
 def write_atomically(file: Path, content: str | bytes, *, mode: int | None = None, durable: bool = False) -> None:
@@ -85,30 +85,29 @@ def parse_toml(text: str) -> dict[str, Any]:
         raise ValueError(f"{error}{name}") from None
 
 
-class EncodingError(ValueError):
+class EncodingError(UnicodeError):
     """The input is not Unicode text."""
 
 
-def decode(data: bytes) -> str:
-    """Decode UTF-8 or UTF-16 and drop the byte order mark.
+def decode(data: bytes, *, errors: str = "strict") -> str:
+    """Decode UTF-8, UTF-16 or UTF-32, and drop the byte order mark.
 
-    Legacy code pages cannot be told apart, so they raise an EncodingError that names the line.
+    Legacy code pages cannot be told apart, so they raise an EncodingError that names the line. For a text that is
+    only searched or shown, pass `errors="replace"`.
     """
-    encoding = _detect_encoding(data)
+    # This function is undocumented, but `json.loads` has used it for all bytes since Python 3.6. It looks only at
+    # the first four bytes, so it fits any text.
+    encoding = json.detect_encoding(data)
     try:
-        return data.decode(encoding).lstrip("\ufeff")
+        return data.decode(encoding, errors)
     except UnicodeDecodeError as error:
-        line = data[: error.start].decode(encoding).count("\n") + 1
-        raise EncodingError(f"line {line} is not valid {encoding}; save the file as UTF-8") from None
+        line = error.object[: error.start].decode(encoding, "replace").count("\n") + 1
+        raise EncodingError(f"line {line} is not valid {error.encoding.upper()}; save the file as UTF-8") from None
 
 
-def _detect_encoding(data: bytes) -> str:
-    """Recognize UTF-16 by its byte order mark, or by the zero bytes of two leading ASCII characters."""
-    if data.startswith(codecs.BOM_UTF16_LE) or data[1:4:2] == b"\0\0":
-        return "UTF-16LE"
-    if data.startswith(codecs.BOM_UTF16_BE) or data[0:4:2] == b"\0\0":
-        return "UTF-16BE"
-    return "UTF-8"
+def encode_like(text: str, original: bytes) -> bytes:
+    """Encode an edited text as the original was, which `decode` has read with `errors="surrogateescape"`."""
+    return text.encode(json.detect_encoding(original), "surrogateescape")
 
 
 def check_database_url(url: str) -> str:

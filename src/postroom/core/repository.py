@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.core.files import decode
 from postroom.core.machine import machine_id
 from postroom.errors import Invalid
 
@@ -120,4 +121,4 @@ def _read(file: Path) -> str:
     if not (os.path.isfile(file) and os.access(file, os.R_OK)):
         return ""
     with file.open("rb") as opened:
-        return opened.read(MAX_CONFIG_BYTES).decode("utf-8-sig", "replace").replace("\0", "").strip()
+        return decode(opened.read(MAX_CONFIG_BYTES), errors="replace").replace("\0", "").strip()

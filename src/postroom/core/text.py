@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any, NoReturn
 
+from postroom.core.files import decode
 from postroom.core.formats import explain_mismatch
 
 MAX_LEVELS = 64
@@ -148,8 +149,8 @@ def _int(text: str) -> int:
 
 def _decode(data: bytes | str) -> str:
     if isinstance(data, str):
-        return data.removeprefix("\ufeff")
-    return data.decode(json.detect_encoding(data), "surrogatepass")
+        return data.removeprefix("\ufeff")  # "$(cat FILE)" keeps a byte order mark
+    return decode(data, errors="surrogatepass")
 
 
 _DECODER = json.JSONDecoder(

@@ -105,10 +105,7 @@ def _read(content: bytes) -> tuple[bytes, str]:
     """Return an image as it is and a text as UTF-8, or else why the download is of no use."""
     if _extension(content):
         return content, ""
-    try:
-        text = decode(content)
-    except ValueError:  # a log may be in a legacy code page, or end within a character
-        text = content.decode(errors="replace")
+    text = decode(content, errors="replace")  # a log may be in a legacy code page, or end within a character
     if not text:
         return b"", "it is empty"
     if _BINARY.search(text):

@@ -33,7 +33,7 @@ class Ci(ABC):
         except ForgeError:
             annotations = []
         log, notice = await self._log(check)
-        text = await asyncio.to_thread(self._failure, log.decode("utf-8-sig", errors="replace"))
+        text = await asyncio.to_thread(self._failure, log.decode(errors="replace"))
         if len(log) == SEARCHED_BYTES:
             text = logs.EARLIER + text.partition("\n")[2]
         return logs.report(annotations, notice or text, size)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import NamedTuple
 
+from postroom.core.files import decode
 from postroom.git.diff_lines import Hunk, parse_hunk
 from postroom.git.listings import TreeEntry
 from postroom.git.repository import Git
@@ -51,10 +52,6 @@ def count_lines(lines: Iterable[str]) -> Counter[str]:
     return Counter(" ".join(line.split()) for line in lines if _WORD.search(line))
 
 
-def decode(content: bytes) -> str:
-    return content.decode("utf-8-sig", errors="replace")
-
-
 def read_line_changes(git: Git, changes: Sequence[tuple[str, str]]) -> list[LineChanges]:
     """Return the differences for each pair of an old and a new commit, which are given by their ids."""
     if not changes:
@@ -84,8 +81,8 @@ def _read_edits(git: Git, stdin: str) -> dict[tuple[str, str], list[Edit]]:
                 of_file = []
                 edits[match[1].decode(), match[2].decode()] = of_file
             elif hunk := parse_hunk(line):
-                removed = count_lines([decode(next(lines, b"")[1:]) for _ in hunk.old])
-                added = count_lines([decode(next(lines, b"")[1:]) for _ in hunk.new])
+                removed = count_lines([decode(next(lines, b"")[1:], errors="replace") for _ in hunk.old])
+                added = count_lines([decode(next(lines, b"")[1:], errors="replace") for _ in hunk.new])
                 if removed != added:
                     of_file.append(Edit(hunk, removed - added, added - removed))
     return edits

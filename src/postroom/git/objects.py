@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import IO, NamedTuple
 
+from postroom.core.files import decode
 from postroom.git.repository import Git, GitError
 
 PART_BYTES = 2 * 1024 * 1024
@@ -58,8 +59,8 @@ def read_texts(git: Git, blobs: Sequence[str]) -> Iterator[str]:
     """Yield the text of each blob, as far as it fits into one part. An empty id stands for an empty text."""
     contents = read_blobs(git, filter(None, blobs), limit=PART_BYTES)
     for blob in blobs:
-        text = as_text(next(contents)) if blob else ""
-        yield text.lstrip("\ufeff\ufffd").replace("\r\n", "\n")
+        text = decode(next(contents), errors="replace") if blob else ""
+        yield text.replace("\0", "").replace("\r\n", "\n")
 
 
 def read_parts(file: IO[bytes], size: int) -> Iterator[bytes]:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from postroom.core.files import read_text
 from postroom.programs.arguments import option_value, option_values
 from postroom.programs.events import Event, merged, read_json
 from postroom.programs.model import Account
@@ -151,7 +152,7 @@ def _find_openai_key(builder: ProfileBuilder, home: Path) -> str:
 
 def read_file(file: Path) -> Event:
     try:
-        return Event(tomllib.loads(file.read_text("utf-8-sig")) if file.exists() else None)
+        return Event(tomllib.loads(read_text(file)) if file.exists() else None)
     except (OSError, ValueError) as error:
         raise ValueError(f"{file} cannot be read: {error}") from None
 

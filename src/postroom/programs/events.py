@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 from typing import Any
 
+from postroom.core.files import EncodingError, read_text
 from postroom.programs.model import EntryKind, TranscriptEntry
 
 MAX_COMPARED_LINES = 500
@@ -104,8 +105,8 @@ def read_jsonc(file: Path) -> Event:
     try:
         if not file.is_file():
             return Event(None)
-        text = file.read_text("utf-8-sig").strip()
-    except (OSError, UnicodeDecodeError) as error:
+        text = read_text(file).strip()
+    except (OSError, EncodingError) as error:
         raise ValueError(f"{file} cannot be read: {error}") from None
     return parse_jsonc(text or "{}", str(file))
 

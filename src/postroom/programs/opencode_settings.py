@@ -9,6 +9,7 @@ from typing import Any
 
 import yaml
 
+from postroom.core.files import read_text
 from postroom.programs.events import Event, merged, parse_jsonc, read_json, read_jsonc
 from postroom.programs.model import Account
 from postroom.programs.profile_builder import (
@@ -166,7 +167,7 @@ def _read_agent_files(folder: Path) -> Iterator[Event]:
     """Yield the rules of the agents that are defined in Markdown, as if they were in a file of settings."""
     for parent in (folder / "agent", folder / "agents", folder / "mode", folder / "modes"):
         for file in filter(Path.is_file, sorted(parent.rglob("*.md"))):
-            front_matter = _FRONT_MATTER.match(file.read_text("utf-8-sig", "replace"))
+            front_matter = _FRONT_MATTER.match(read_text(file, errors="replace"))
             fields = "".join(_RULE_FIELDS.findall(front_matter[1])) if front_matter else ""
             try:
                 agent = yaml.safe_load(fields)

@@ -6,6 +6,7 @@ from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 
+from postroom.core.files import decode
 from postroom.core.redaction import find_in_file
 from postroom.git.filters import Filters
 from postroom.git.generated import is_environment
@@ -54,7 +55,7 @@ def _list_files(path: Path) -> Iterator[Path]:
 def _read_text(file: Path) -> str:
     with suppress(OSError):
         if file.stat().st_size <= MAX_COPIED_BYTES:
-            content = file.read_bytes()
-            if b"\0" not in content:
-                return content.decode("utf-8-sig", errors="replace")
+            text = decode(file.read_bytes(), errors="replace")
+            if "\0" not in text:
+                return text
     return ""

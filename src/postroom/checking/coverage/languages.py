@@ -10,6 +10,8 @@ import tree_sitter_javascript
 import tree_sitter_python
 import tree_sitter_typescript
 
+from postroom.core.files import decode
+
 
 def _words(text: str) -> frozenset[str]:
     return frozenset(text.split())
@@ -93,10 +95,8 @@ _MIGRATION = re.compile(
     r"(?!(.*/)?((__init__|env|index|(.*[._])?down)\.\w+$|\d+\.undo\.|U[\d._]+__))"  # the ways back of some tools
     r".*\.(py|sql|rb|[cm]?[jt]s)$"
 )
-_GENERATED = re.compile(rb"(?m)^\s*(#|//|/?\*|<!--).*(@generated\b|(?i:generated\b.*\bdo not edit))")
-_HEADER = re.compile(
-    rb"""(?:\xef\xbb\xbf)?(?:\s*(?:(?:#|//|<\?).*|/\*(?s:.*?)(?:\*/|\Z)|<!--(?s:.*?)(?:-->|\Z)|['"]use \w+['"];?))*"""
-)
+_GENERATED = re.compile(r"(?m)^\s*(#|//|/?\*|<!--).*(@generated\b|(?i:generated\b.*\bdo not edit))")
+_HEADER = re.compile(r"""(?:\s*(?:(?:#|//|<\?).*|/\*(?s:.*?)(?:\*/|\Z)|<!--(?s:.*?)(?:-->|\Z)|['"]use \w+['"];?))*""")
 """The comments before a file's first code."""
 HEADER_BYTES = 1000
 
@@ -129,7 +129,7 @@ def has_no_code(path: str, content: bytes) -> bool:
 
 def is_generated(content: bytes) -> bool:
     """Whether a file begins with a comment that says so. A generator has that comment further down, in its template."""
-    header = _HEADER.match(content[:HEADER_BYTES])
+    header = _HEADER.match(decode(content[:HEADER_BYTES], errors="replace"))
     return bool(header and _GENERATED.search(header[0]))
 
 

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from postroom.checking.evidence.declarations import is_source
 from postroom.checking.inventory import parents
 from postroom.checking.recipes.recipe import Recipe, is_test
+from postroom.core.files import EncodingError, decode
 from postroom.core.untrusted import UntrustedFolder
 from postroom.sandbox.shell import Shell
 
@@ -46,8 +47,10 @@ def take_test(name: str, shell: Shell, recipe: Recipe, *, tracked: Collection[st
         raise Refused("there is no such file; its path must start at the repository's root") from None
     if len(content) > MAX_TEST_BYTES:
         raise Refused(f"it has more than {MAX_TEST_BYTES:,} bytes")
-    source = content.decode(errors="replace")
-    if source.encode() != content or "\0" in source:
+    try:
+        source = decode(content).replace("\r\n", "\n")
+    except EncodingError:
+        raise Refused("it is not text in UTF-8") from None
+    if "\0" in source:
         raise Refused("it is not text in UTF-8")
-    source = source.removeprefix("\ufeff").replace("\r\n", "\n")
     return ReviewTest(path, shell.sanitize(source))

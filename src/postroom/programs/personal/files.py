@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from postroom.core.files import read_text
 from postroom.programs.personal.model import OWN_NAME, Location
 
 MAX_FILES = 2000
@@ -73,7 +74,7 @@ def _list_entries(location: Location) -> list[Location]:
 
 def _find_imports(location: Location, home: Path | None) -> Iterator[Location]:
     """Yield the Markdown files that instructions include with `@path`."""
-    text = _CODE.sub("", location.source.read_text("utf-8-sig", "replace"))
+    text = _CODE.sub("", read_text(location.source, errors="replace"))
     for name in _IMPORT.findall(text):
         if name.startswith("~/"):
             source = (home or Path.home()) / name.removeprefix("~/")

@@ -46,7 +46,7 @@ def show_state(state: str, counts: Collection[str]) -> str:
 
 def parse(text: str) -> PlanFile:
     """Read an object with `steps`, a list of steps, or one step on each line; raise Invalid if it is none of them."""
-    text = _unfence(text.removeprefix("\ufeff"))
+    text = _unfence(text)
     if not (plain := _COMMENT.sub("", text)).strip():
         raise Invalid("the plan is empty")
     if not plain.lstrip().startswith(("{", "[")):

@@ -14,6 +14,7 @@ from dataclasses import replace
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
+from postroom.core.files import read_text
 from postroom.core.hosts import Host
 from postroom.sandbox import pnpm
 from postroom.sandbox.mounts import (
@@ -57,7 +58,7 @@ def read_settings(variables: Mapping[str, str]) -> dict[str, str]:
         files.append(str(auth_file))
     for file in filter(os.path.isfile, [*files, *SYSTEM_FILES]):
         with suppress(OSError):
-            texts[file] = Path(file).read_text(encoding="utf-8-sig", errors="replace")
+            texts[file] = read_text(Path(file), errors="replace")
             if file == str(locate(pnpm.CONFIG, variables)):
                 texts[file] = pnpm.config_as_npmrc(texts[file])
     return texts

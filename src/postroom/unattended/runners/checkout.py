@@ -82,10 +82,7 @@ class Checkout:
 
     def _read_text(self, blob: str) -> str:
         content = self._git.read("cat-file", "blob", blob, limit=MAX_TEMPLATE_BYTES)
-        try:
-            return normalize_newlines(decode(content))
-        except ValueError:
-            return normalize_newlines(content.decode("utf-8-sig", errors="replace"))
+        return normalize_newlines(decode(content, errors="replace"))
 
     def diff(self, run: Run, *, limit: int) -> workspace.Diff | None:
         """Compare the base with a run's workspace or, after the run, its commit."""

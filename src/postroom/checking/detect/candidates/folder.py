@@ -12,7 +12,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any
 
 from postroom.checking.detect.candidates.yaml_files import parse_yaml
-from postroom.core.files import EncodingError, decode, normalize_newlines, warn_on_error
+from postroom.core.files import decode, normalize_newlines, warn_on_error
 from postroom.core.untrusted import UntrustedFolder
 
 MAX_BYTES = 1024 * 1024
@@ -63,10 +63,7 @@ class Folder:
         content = b""
         with warn_on_error(__name__, f"cannot read {str(name)!r}, so the recipe is found without it"):
             content = self._checkout.read(self._resolve(name), MAX_BYTES)
-        try:
-            return normalize_newlines(decode(content))
-        except EncodingError:  # such as an author's name in Latin-1
-            return normalize_newlines(content.decode(errors="replace"))
+        return normalize_newlines(decode(content, errors="replace"))  # an author's name may be in Latin-1
 
     def json(self, name: str) -> dict[str, Any]:
         return self._parse(name, json.loads)

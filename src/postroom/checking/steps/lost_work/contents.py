@@ -3,7 +3,8 @@
 from collections import Counter
 from collections.abc import Collection, Iterable
 
-from postroom.git.line_changes import count_lines, decode
+from postroom.core.files import decode
+from postroom.git.line_changes import count_lines
 from postroom.git.listings import Listings, TreeEntry
 from postroom.git.objects import read_blobs
 from postroom.git.repository import Git
@@ -30,7 +31,8 @@ class Contents:
         ids = sorted({entry.id for entry in entries if entry and entry.is_file} - self._texts.keys())
         if ids:
             contents = read_blobs(self._git, ids, limit=MAX_TEXT_BYTES)
-            self._texts.update(zip(ids, map(decode, contents), strict=True))
+            for id, content in zip(ids, contents, strict=True):
+                self._texts[id] = decode(content, errors="replace")
 
     def load_files(self, commits: Iterable[str], paths: Collection[str]) -> None:
         self.load(self.find(commit, path) for commit in commits for path in paths)
