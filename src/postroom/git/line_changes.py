@@ -8,12 +8,11 @@ from functools import cached_property
 from typing import NamedTuple
 
 from postroom.core.files import decode
-from postroom.git.diff_lines import Hunk, parse_hunk
+from postroom.git.hunks import FilePatch, Hunk, parse_patch
 from postroom.git.listings import TreeEntry
+from postroom.git.raw_diff import COMPARE_PAIRS, list_pairs, read_raw_diffs
 from postroom.git.repository import Git
 
-_DIFF = ("diff-tree", "--stdin", "--always", "-r", "--no-renames")
-_INDEX = re.compile(rb"index (\w+)\.\.(\w+)")
 _WORD = re.compile(r"\w")
 
 
@@ -56,33 +55,20 @@ def read_line_changes(git: Git, changes: Sequence[tuple[str, str]]) -> list[Line
     """Return the differences for each pair of an old and a new commit, which are given by their ids."""
     if not changes:
         return []
-    stdin = "".join(f"{new} {old}\n" for old, new in changes)
-    edits = _read_edits(git, stdin)
-    results: list[LineChanges] = []
-    records = iter(git(*_DIFF, "--raw", "-z", stdin=stdin).split("\0")[:-1])
-    for record in records:
-        if not record.startswith(":"):  # the id of the next commit
-            results.append({})
-            continue
-        old_mode, new_mode, old_id, new_id, _ = record.removeprefix(":").split()
-        file = FileEdits(TreeEntry(old_mode, old_id), TreeEntry(new_mode, new_id), edits.get((old_id, new_id), []))
-        results[-1][next(records)] = file
-    return results
+    options = ("--unified=0", "--full-index")
+    with git.using(GIT_DIFF_OPTS="").stream(*COMPARE_PAIRS, *options, stdin=list_pairs(changes)) as output:
+        edits = {blobs: _list_edits(patch) for blobs, patch in parse_patch(output).items()}
+    return [
+        {path: FileEdits(file.old, file.new, edits.get((file.old.id, file.new.id), [])) for path, file in diff.items()}
+        for diff in read_raw_diffs(git, changes)
+    ]
 
 
-def _read_edits(git: Git, stdin: str) -> dict[tuple[str, str], list[Edit]]:
-    """Return the edits between each pair of blobs."""
-    edits: dict[tuple[str, str], list[Edit]] = {}
-    of_file: list[Edit] = []
-    with git.using(GIT_DIFF_OPTS="").stream(*_DIFF, "--unified=0", "--full-index", stdin=stdin) as patch:
-        lines = (line for line in patch if not line.startswith(b"\\"))  # "No newline at end of file"
-        for line in lines:
-            if match := _INDEX.match(line):
-                of_file = []
-                edits[match[1].decode(), match[2].decode()] = of_file
-            elif hunk := parse_hunk(line):
-                removed = count_lines([decode(next(lines, b"")[1:], errors="replace") for _ in hunk.old])
-                added = count_lines([decode(next(lines, b"")[1:], errors="replace") for _ in hunk.new])
-                if removed != added:
-                    of_file.append(Edit(hunk, removed - added, added - removed))
+def _list_edits(patch: FilePatch) -> list[Edit]:
+    edits = []
+    for hunk, lines in patch.hunks.items():
+        removed = count_lines(decode(line[1:], errors="replace") for line in lines if line.startswith(b"-"))
+        added = count_lines(decode(line[1:], errors="replace") for line in lines if line.startswith(b"+"))
+        if removed != added:
+            edits.append(Edit(hunk, removed - added, added - removed))
     return edits

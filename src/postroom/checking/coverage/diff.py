@@ -1,17 +1,15 @@
 """Read which lines differ between two commits."""
 
-import re
 from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import IO
 
-from postroom.git.diff_lines import Hunk, parse_hunk
+from postroom.git.hunks import FilePatch, Hunk, parse_patch
 from postroom.git.raw_diff import read_raw_diff
 from postroom.git.repository import Git
 
 _MAX_LINE_BYTES = 16 * 1024
-_INDEX = re.compile(rb"index (\w+)\.\.(\w+)")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -43,24 +41,15 @@ class FileDiff:
 def read_diff(git: Git, old: str, new: str) -> list[FileDiff]:
     """Return the files that differ, without the deleted ones. A renamed file is compared with its old self."""
     options = ("-r", "--find-renames", "--diff-filter=d", old, new)
-    hunks: dict[tuple[str, str], list[Hunk]] = {}
-    binaries = set()
-    blobs = ("", "")
-    with git.using(GIT_DIFF_OPTS="").stream("diff-tree", "--unified=0", "--full-index", *options) as patch:
-        for line in read_lines(patch):
-            if match := _INDEX.match(line):
-                blobs = (match[1].decode(), match[2].decode())
-                hunks[blobs] = []
-            elif hunk := parse_hunk(line):
-                hunks[blobs].append(hunk)
-            elif line.startswith(b"Binary files "):
-                binaries.add(blobs)
+    with git.using(GIT_DIFF_OPTS="").stream("diff-tree", "--unified=0", "--full-index", *options) as output:
+        patches = parse_patch(read_lines(output), keep_lines=False)
 
     files = []
     for path, change in read_raw_diff(git, "diff-tree", *options).items():
         blobs = (change.old.id, change.new.id)
         if change.status == "T":  # the patch deletes the old entry, and adds the new one
             blobs = ("0" * len(change.new.id), change.new.id)
+        patch = patches.get(blobs, FilePatch())
         files.append(
             FileDiff(
                 old_path=change.old_path,
@@ -68,8 +57,8 @@ def read_diff(git: Git, old: str, new: str) -> list[FileDiff]:
                 mode=change.new.mode,
                 blob=change.new.id,
                 old_blob=change.old.id if change.old.is_file else "",
-                hunks=hunks.get(blobs, []),
-                is_binary=blobs in binaries,
+                hunks=list(patch.hunks),
+                is_binary=patch.is_binary,
             )
         )
     return files

@@ -5,6 +5,7 @@ from contextlib import suppress
 
 from postroom.core.console import waiting_for
 from postroom.git.merging import merge_commit
+from postroom.git.raw_diff import read_raw_diffs
 from postroom.git.remotes import BranchListing, fetch
 from postroom.git.repository import GitError, Repository
 
@@ -93,16 +94,8 @@ class MergedWork:
 
     def _list_changed(self, commit: str, others: list[str]) -> dict[str, set[str]]:
         """Return the paths in which each of the others differs from a commit."""
-        options = ("--stdin", "--always", "-r", "-z", "--raw", "--no-renames", "--ignore-submodules=none")
-        output = self._git("diff-tree", *options, stdin=_lines(f"{other} {commit}" for other in others))
-        changed: dict[str, set[str]] = {}
-        records = iter(output.split("\0")[:-1])
-        for record in records:
-            if record.startswith(":"):
-                changed[next(reversed(changed))].add(next(records))
-            else:
-                changed[record] = set()
-        return changed
+        diffs = read_raw_diffs(self._git, [(commit, other) for other in others], "--ignore-submodules=none")
+        return {other: set(diff) for other, diff in zip(others, diffs, strict=True)}
 
     def _adds_nothing(self, commit: str, *, to: str) -> bool:
         with suppress(GitError):  # they conflict, or are unrelated
