@@ -21,6 +21,7 @@ from postroom.checking.finding_kinds import Level as Level
 from postroom.checking.finding_kinds import Omission as Omission
 from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
 from postroom.core.requirement_results import RequirementResult
+from postroom.core.text import some_of
 
 VERDICTS = ("check_passes", "check_fails", "check_excused")
 """Each check has one finding of these kinds."""
@@ -142,9 +143,7 @@ class Finding:
             shown.pop()
         if self.kind == "ci_checks_not_run":  # no other place has the rest
             shown = self.names
-        names = ", ".join(map(literal, shown))
-        if self.count > len(shown):
-            names += f" and {self.count - len(shown):,} more"
+        names = some_of([literal(name) for name in shown], limit=len(shown), total=self.count)
         _, template = self._words
         unnamed_check = "The check" if template.startswith("{") else "the check"
         fields = {

@@ -9,9 +9,8 @@ import click
 from postroom.cli import output
 from postroom.cli.settings import has_settings, load_settings
 from postroom.core.console import say
-from postroom.core.listing import some_of
 from postroom.core.plans import PlanPull
-from postroom.core.text import printable
+from postroom.core.text import printable, some_of
 from postroom.errors import Conflict
 from postroom.git.repository import Repository
 from postroom.terminal.checker.launch import require_repository

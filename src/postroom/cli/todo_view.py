@@ -7,7 +7,7 @@ from postroom.cli.command import remember
 from postroom.cli.output import Column, age, ago, short
 from postroom.cli.tree import OTHER_WAITS, describe_waits
 from postroom.cli.work import draw_requirements, draw_work, has_check, label_of
-from postroom.core.listing import some_of
+from postroom.core.text import some_of
 
 Todo = dict[str, Any]
 """The command that frees a todo, by what blocks it."""
@@ -105,7 +105,8 @@ def show_todo(todo: Todo, work: dict[str, Any] | None = None) -> None:
         duration = f" (one run takes about {check['usual_s']:g} s)" if check["usual_s"] else ""
         blocks.append(f"  `todo complete` runs the check{duration}\n{output.indent(check['command'])}")
         if check["failing"]:
-            blocks.append(output.indent(f"Failing already: {some_of(check['known_failures'], check['failing'])}"))
+            names = some_of(check["known_failures"], total=check["failing"])
+            blocks.append(output.indent(f"Failing already: {names}"))
     for attempt in (attempt for attempt in todo["attempts"] if attempt["outcome"] != "asked"):
         folder = f" in {output.clean(attempt['directory'])}" if attempt.get("directory") else ""
         blocks.append(f"  {attempt['outcome']} with {attempt['owner']}{folder}, {ago(attempt['ended_at'])}")

@@ -9,6 +9,7 @@ import click
 from postroom.cli import output
 from postroom.cli.output import short
 from postroom.cli.work import read_work
+from postroom.core.text import some_of
 
 Step = dict[str, Any]
 MAX_INDENT = 8
@@ -51,8 +52,8 @@ def draw_tree(steps: list[Step], *, with_ids: bool = True) -> str:
 def describe_waits(standings: dict[str, str], names: dict[str, str]) -> str:
     """Name the first three of these predecessors, failed ones first."""
     ordered = sorted(standings, key=lambda id: standings[id] != "failed")
-    text = ", ".join(WAITS[standings[id]].format(names.get(id) or short(id)) for id in ordered[:3])
-    return output.clean(f"{text} and {len(ordered) - 3} more" if ordered[3:] else text)
+    waits = [WAITS[standings[id]].format(names.get(id) or short(id)) for id in ordered]
+    return output.clean(some_of(waits, limit=3))
 
 
 def _remark(step: Step, names: dict[str, str], *, has_parent: bool) -> str:

@@ -1,10 +1,10 @@
-"""JSON and text from outside: read strictly, and made safe to store and to print."""
+"""JSON and text from outside: read strictly, made safe to store and to print, and shortened."""
 
 import json
 import math
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, NoReturn
 
 from postroom.core.files import decode
@@ -162,3 +162,19 @@ def plain(text: str) -> str:
     """Return terminal output without escape codes. Of a line that was redrawn, the last state is kept."""
     lines = ESCAPE_CODE.sub("", text).split("\n")
     return printable(clean("\n".join(line.rstrip("\r").rpartition("\r")[2] for line in lines)))
+
+
+def some_of(names: Sequence[str], *, limit: int = 5, total: int = 0) -> str:
+    """Return "a, b and 3 more". Pass a `total` if there are more names than those given."""
+    shown = names[:limit]
+    text = ", ".join(shown)
+    if rest := max(total, len(names)) - len(shown):
+        text += f" and {rest:,} more"
+    return text
+
+
+def first_lines(lines: Sequence[str], *, limit: int) -> list[str]:
+    """Return the first lines of a list, and then "and 3 more" if any are left out."""
+    if len(lines) > limit:
+        return [*lines[:limit], f"and {len(lines) - limit:,} more"]
+    return list(lines)

@@ -6,9 +6,8 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Literal, NamedTuple, Self
 
-from postroom.core.listing import some_of
 from postroom.core.requirement_results import RequirementResult
-from postroom.core.text import printable
+from postroom.core.text import printable, some_of
 
 Verdict = Literal["checking", "failed", "incomplete", "passed", "old_failures", "unchanged", "unchecked", "by_hand"]
 LABELS: dict[Verdict, str] = {
@@ -70,7 +69,7 @@ class SuiteCounts:
         if not self.failing:
             return f"The check fails as on {self.base}, with nothing new"
         tests = "1 test fails" if self.failing == 1 else f"{self.failing:,} tests fail"
-        return f"{tests} as on {self.base}: {some_of(self.failing_names, self.failing)}"
+        return f"{tests} as on {self.base}: {some_of(self.failing_names, total=self.failing)}"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,9 +10,9 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from postroom.core.scratch import ScratchFolder
+from postroom.core.text import some_of
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import objects
-from postroom.git.limits import some_of
 from postroom.git.raw_diff import read_raw_diff
 from postroom.git.repository import Git, GitError, Repository, is_lfs
 

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 
-from postroom.core.listing import some_of as some_of
+from postroom.core.text import some_of
 
 MAX_FILE_BYTES = 100 * 2**20
 """GitHub refuses a larger file too."""

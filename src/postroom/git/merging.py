@@ -6,6 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.scratch import ScratchFolder
+from postroom.core.text import some_of
 from postroom.git import partial
 from postroom.git.repository import Git, GitError, Repository
 
@@ -17,9 +18,7 @@ class MergeConflict(GitError):
 
     def __init__(self, paths: Sequence[str]) -> None:
         self.paths = list(paths)
-        names = ", ".join(paths[:SHOWN_PATHS])
-        if len(paths) > SHOWN_PATHS:
-            names += f" and {len(paths) - SHOWN_PATHS:,} more"
+        names = some_of(paths, limit=SHOWN_PATHS)
         super().__init__(f"the merge has conflicts in {names or 'renamed folders'}")
 
 

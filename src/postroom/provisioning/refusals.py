@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from postroom.core.listing import some_of
+from postroom.core.text import some_of
 from postroom.provisioning.databases.addresses import NOT_SHARED, NOWHERE_HOST, NOWHERE_PORT
 from postroom.provisioning.databases.copies import CheckDatabases
 from postroom.sandbox import browser_hosts

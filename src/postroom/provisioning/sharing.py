@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from postroom.core.listing import some_of
+from postroom.core.text import some_of
 from postroom.errors import Invalid
 from postroom.git.repository import Repository
 from postroom.provisioning.databases.addresses import NOT_SHARED, find_addresses

@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection
 
 from postroom.core.checks import SERVICE_PORTS
+from postroom.core.text import some_of
 from postroom.sandbox.config import command_to_allow
 
 MAX_PORTS = 5
@@ -53,9 +54,7 @@ class ClosedPorts:
         if not (ports or (self._has_unnamed and not self._ports)):
             return ""
         shown = [str(port) for port in ports[:MAX_PORTS]]
-        target = f" to port {', '.join(shown)}" if ports else ""
-        if len(ports) > MAX_PORTS:
-            target += f" and {len(ports) - MAX_PORTS} more"
+        target = f" to port {some_of(shown, limit=MAX_PORTS, total=len(ports))}" if ports else ""
         known = ", ".join(f'"{name}"' for name, port in SERVICE_PORTS.items() if port in ports)
         entry = known or f'{{ command = "…", port = {ports[0] if ports else "…"} }}'
         hosts = [f"127.0.0.1:{port}" for port in shown or ["PORT"]]

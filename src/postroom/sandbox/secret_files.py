@@ -8,9 +8,9 @@ from pathlib import Path
 
 from postroom.core.files import decode
 from postroom.core.redaction import find_in_file
+from postroom.core.text import some_of
 from postroom.git.filters import Filters
 from postroom.git.generated import is_environment
-from postroom.git.limits import some_of
 from postroom.git.repository import Repository
 
 MAX_COPIED_BYTES = 256 * 1024

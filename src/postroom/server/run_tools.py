@@ -7,6 +7,7 @@ from typing import Any
 from mcp.server.context import CallNext, HandlerResult, ServerRequestContext
 
 from postroom.core.http.services import services_of
+from postroom.core.text import some_of
 from postroom.queue.checks.service import Checks
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import Run
@@ -62,7 +63,6 @@ def _describe_new_files(run: Run) -> str:
         return ""
     with suppress(OSError, ValueError):  # the run is on another machine
         if files := Checkout(run.repository or "").new_files(run):
-            names = ", ".join(map(repr, files[:MAX_FILES]))
-            rest = f" and {len(files) - MAX_FILES:,} more" if files[MAX_FILES:] else ""
-            return f"Your change adds {names}{rest}. Before you end, delete any scratch files among them."
+            names = some_of([repr(file) for file in files], limit=MAX_FILES)
+            return f"Your change adds {names}. Before you end, delete any scratch files among them."
     return ""

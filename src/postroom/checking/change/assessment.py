@@ -25,8 +25,8 @@ from postroom.checking.manifests import is_manifest
 from postroom.checking.model import Verification
 from postroom.checking.outcome import Cause, Outcome
 from postroom.checking.recipes.recipe import covers, is_checked
+from postroom.core.text import first_lines, some_of
 from postroom.core.work import SuiteCounts
-from postroom.git.limits import some_of
 
 SHOWN_TAIL_LINES = 15
 MAX_EXPLAINED_FINDINGS = 50
@@ -404,9 +404,8 @@ class Assessment:
             parts.append(result.command.tail)
             if comparison.linter and comparison.linter.new:
                 parts.append("\nOf these findings, only the following are new, and have to be fixed:")
-                parts += [diagnostic.describe() for diagnostic in comparison.linter.new[:MAX_EXPLAINED_FINDINGS]]
-                if len(comparison.linter.new) > MAX_EXPLAINED_FINDINGS:
-                    parts.append(f"and {len(comparison.linter.new) - MAX_EXPLAINED_FINDINGS:,} more")
+                diagnostics = [diagnostic.describe() for diagnostic in comparison.linter.new]
+                parts += first_lines(diagnostics, limit=MAX_EXPLAINED_FINDINGS)
             if comparison.linter:
                 parts += sentences
         parts.append(result.command.refusal)

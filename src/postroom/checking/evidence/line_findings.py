@@ -7,6 +7,7 @@ from functools import cached_property
 from postroom.checking.coverage.model import FileLines, Landmark, LineRange, count_lines
 from postroom.checking.finding_kinds import SHOWN_CHARACTERS, SHOWN_PATHS
 from postroom.checking.findings import Finding, Kind
+from postroom.core.text import first_lines
 
 MAX_LISTED = 200
 
@@ -97,7 +98,4 @@ def _describe(stretches: Sequence[_Stretch]) -> list[str]:
 
 
 def list_entries(entries: list[str]) -> str:
-    shown = entries[:MAX_LISTED]
-    if len(entries) > MAX_LISTED:
-        shown.append(f"and {len(entries) - MAX_LISTED:,} more")
-    return "\n".join(shown).encode(errors="replace").decode()
+    return "\n".join(first_lines(entries, limit=MAX_LISTED)).encode(errors="replace").decode()

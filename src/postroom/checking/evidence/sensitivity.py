@@ -13,7 +13,7 @@ from postroom.checking.evidence.observations import Observations
 from postroom.checking.evidence.old_copies import OldCopies, is_worse
 from postroom.checking.execution.runs import Run, Tree
 from postroom.checking.recipes.recipe import is_checked, is_test
-from postroom.git.limits import some_of
+from postroom.core.text import some_of
 
 
 def list_changed_sources(facts: Facts) -> list[str]:

@@ -18,8 +18,8 @@ from postroom.core.dotenv import is_settings_file
 from postroom.core.fingerprint import digest
 from postroom.core.redaction import Redactor, find_in_command
 from postroom.core.repository import repository_name
+from postroom.core.text import some_of
 from postroom.core.untrusted import UntrustedFolder
-from postroom.git.limits import some_of
 from postroom.git.repository import Repository
 from postroom.git.submodule_mismatches import find_mismatches
 from postroom.provisioning import refusals

@@ -25,9 +25,9 @@ from postroom.checking.standalone.revisions import find_revisions
 from postroom.checking.standalone.timing import StepTimer
 from postroom.checking.testing.commands import one_line
 from postroom.core.dialog import Dialog
+from postroom.core.text import some_of
 from postroom.errors import Invalid
 from postroom.git.files import size, take_turn
-from postroom.git.limits import some_of
 from postroom.git.repository import Repository
 from postroom.sandbox import bubblewrap, quarantine
 from postroom.sandbox.config import Environment, SandboxConfig

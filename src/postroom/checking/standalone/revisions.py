@@ -10,7 +10,7 @@ from postroom.checking.outcome import CannotCheck
 from postroom.checking.standalone import pulls
 from postroom.checking.standalone.model import Revisions, VerifyOptions
 from postroom.core.dialog import Dialog
-from postroom.git.limits import some_of
+from postroom.core.text import some_of
 from postroom.git.merge_command import USUAL_BASES
 from postroom.git.merging import MergeConflict, merge_commit
 from postroom.git.repository import Git, GitError, Repository

@@ -15,8 +15,8 @@ from postroom.checking.steps.lost_tests import list_reasons
 from postroom.checking.steps.lost_work.messages import ask_to_restore, summarize_losses, warn
 from postroom.checking.steps.lost_work.work import Loss, list_dropped
 from postroom.checking.steps.step import Step
-from postroom.core.listing import some_of
 from postroom.core.requirement_results import RequirementResult, list_warnings
+from postroom.core.text import some_of
 from postroom.core.work import Verdict, Work
 
 

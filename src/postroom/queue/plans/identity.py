@@ -8,6 +8,7 @@ from typing import Any
 from pydantic_core import from_json
 
 from postroom.core.requirements import Requirement, load_requirements
+from postroom.core.text import some_of
 from postroom.errors import Conflict
 from postroom.queue.plans.model import NewPlan, NewStep
 from postroom.queue.plans.resolve import Named
@@ -52,8 +53,7 @@ async def identify(store: PlanStore, token: str, new: NewPlan, named: Mapping[st
     if not (match := await _find(store, token, new, named)):
         return None
     if match.problem:
-        rest = len(match.to_cancel) - MAX_NAMED
-        todos = ", ".join(match.to_cancel[:MAX_NAMED]) + (f" and {rest:,} more" if rest > 0 else "")
+        todos = some_of(match.to_cancel, limit=MAX_NAMED)
         update = "change it likewise with `postroom todo update`, or " if match.can_update else ""
         hint = f"{update}cancel {todos}; for a separate plan, {separate}"
         raise Conflict(f"this is the stored plan {match.id}, but {match.problem}", hint=hint)

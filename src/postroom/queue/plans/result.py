@@ -6,8 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import Literal, NamedTuple
 
 from postroom.core.graph import find_reachable
-from postroom.core.listing import some_of
-from postroom.core.text import printable
+from postroom.core.text import printable, some_of
 from postroom.core.work import SuiteCounts, Tip, Work
 
 

@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Iterable
 
 from postroom.core.hosts import Host
-from postroom.git.limits import some_of
+from postroom.core.text import some_of
 from postroom.sandbox.model import LoginAdvice
 from postroom.sandbox.registries.access import RegistryAccess
 from postroom.sandbox.registries.gateway import Gateway

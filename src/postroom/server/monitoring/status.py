@@ -9,6 +9,7 @@ from postroom.core.auth import model
 from postroom.core.auth.service import ADMIN
 from postroom.core.db import Database
 from postroom.core.problem import Mention, Problem
+from postroom.core.text import some_of
 from postroom.core.version import VERSION
 from postroom.mail.delivery.tmux import find_commands
 from postroom.mail.messages.service import Messages
@@ -261,7 +262,7 @@ def _failing_polls(polls: list[PollState]) -> list[Problem]:
             groups.setdefault((each.source, each.fix), []).append(each)
     problems = []
     for (source, fix), (first, *others) in groups.items():
-        names = first.repository + (f" and {len(others)} more" if others else "")
+        names = some_of([first.repository], total=1 + len(others))
         problems.append(
             Problem(
                 kind="source",

@@ -7,7 +7,7 @@ from fnmatch import fnmatch
 from pathlib import PurePosixPath
 
 from postroom.checking import manifests
-from postroom.core.listing import some_of
+from postroom.core.text import some_of
 from postroom.git.listings import Listings
 from postroom.git.objects import read_texts
 from postroom.git.repository import Git

@@ -13,9 +13,9 @@ from postroom.checking.steps.api import START, find_present, read_step
 from postroom.core.check_requests import CheckRequest, Start
 from postroom.core.files import warn_on_error
 from postroom.core.repository import repository_name
+from postroom.core.text import some_of
 from postroom.core.work import Checkout
 from postroom.git.generated import stamp_files
-from postroom.git.limits import some_of
 from postroom.git.merge_command import write_merge_command
 from postroom.git.merging import merge_commit
 from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from postroom.core.check_requests import CheckRequest, Leftover, Start
-from postroom.core.listing import some_of
+from postroom.core.text import some_of
 from postroom.git.inclusion import has_changes_of, list_kept_files
 from postroom.git.listings import Listings
 from postroom.git.merging import join_commits

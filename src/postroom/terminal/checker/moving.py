@@ -6,8 +6,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.check_requests import CheckRequest
-from postroom.core.listing import some_of
 from postroom.core.plans import name_branch
+from postroom.core.text import some_of
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.listings import Listings
 from postroom.git.merging import MergeConflict, merge_commit

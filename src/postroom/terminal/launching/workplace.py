@@ -12,8 +12,8 @@ from postroom.checking.configuration import configure
 from postroom.core.address import data_folder, find_daemon
 from postroom.core.console import say, warn
 from postroom.core.file_locks import exclusively
-from postroom.core.listing import some_of
 from postroom.core.request import call, call_anonymously
+from postroom.core.text import some_of
 from postroom.errors import Conflict
 from postroom.git.repository import Repository
 from postroom.provisioning.confinement import Confinement

@@ -5,8 +5,8 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from postroom.core.listing import some_of
 from postroom.core.plans import PlanPull
+from postroom.core.text import some_of
 from postroom.forges import feedback_text
 from postroom.forges.accounts import has_name, matches
 from postroom.forges.connect import connect

@@ -6,10 +6,10 @@ from contextlib import suppress
 from dataclasses import asdict
 from typing import Any
 
-from postroom.core.listing import some_of
 from postroom.core.plans import PlanPull
 from postroom.core.request import call
 from postroom.core.settings import Settings
+from postroom.core.text import some_of
 from postroom.errors import Conflict, TooSlow, Unavailable
 from postroom.git.repository import Repository
 from postroom.terminal.publishing import revising

@@ -19,9 +19,9 @@ from postroom.core.console import waiting_for
 from postroom.core.data_folder import data_folder
 from postroom.core.file_locks import exclusively
 from postroom.core.files import write_atomically
-from postroom.core.listing import some_of
 from postroom.core.plans import PlanPull, name_branch
 from postroom.core.settings import Settings
+from postroom.core.text import some_of
 from postroom.errors import Conflict, Forbidden, PostroomError, Unavailable
 from postroom.forges import credentials, http
 from postroom.forges.errors import ForgeError, Temporary

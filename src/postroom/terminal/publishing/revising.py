@@ -4,9 +4,9 @@ from dataclasses import asdict, replace
 from typing import Any
 
 from postroom.core.checklist import read_requirements
-from postroom.core.listing import some_of
 from postroom.core.plans import REVISION, PlanFeedback, PlanPull, PlanStart
 from postroom.core.request import call
+from postroom.core.text import first_lines, some_of
 from postroom.core.work import command_to_merge
 from postroom.forges.feedback import MAX_CONFLICT_REPAIRS, MAX_ROUNDS
 from postroom.forges.feedback_text import join_parts
@@ -97,9 +97,7 @@ def _introduce(plan: Plan) -> str:
     if plan["state"] == "done":
         return _OF_FINISHED
     steps = [f"{step['id']} ({step['status']}, {step['assignee'] or 'anybody'})" for step in plan["steps"]]
-    if len(steps) > MAX_STEPS:
-        steps[MAX_STEPS:] = [f"and {len(steps) - MAX_STEPS:,} more"]
-    return "\n".join([_OF_RUNNING, *steps])
+    return "\n".join([_OF_RUNNING, *first_lines(steps, limit=MAX_STEPS)])
 
 
 def _read_history(plan: Plan) -> PlanFeedback:

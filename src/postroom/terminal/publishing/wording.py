@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from postroom.checking.findings import Finding
 from postroom.checking.reporting.api import MARKS, list_lines, render_markdown
-from postroom.core.listing import some_of
 from postroom.core.markup import clip, code_span, inert, inert_line, prose, quote
 from postroom.core.redaction import Redactor
 from postroom.core.requirement_results import RequirementResult, list_warnings
+from postroom.core.text import some_of
 from postroom.core.work import select_fields
 from postroom.forges.description import sign_evidence
 from postroom.terminal.checker.secrecy import redact_fields

@@ -3,9 +3,9 @@
 from typing import NamedTuple
 
 from postroom.core.console import waiting_for
-from postroom.core.listing import some_of
 from postroom.core.plans import PlanStart
 from postroom.core.repository import repository_name
+from postroom.core.text import some_of
 from postroom.errors import Invalid
 from postroom.git.remotes import Upstream, default_remote, fetch, find_upstream
 from postroom.git.repository import Repository

@@ -11,9 +11,9 @@ from pathlib import Path
 from postroom.core.console import say, warn
 from postroom.core.dotenv import is_settings_file, replace_values
 from postroom.core.fingerprint import digest
-from postroom.core.listing import some_of
 from postroom.core.redaction import Redactor
 from postroom.core.scratch import ScratchFolder
+from postroom.core.text import some_of
 from postroom.errors import Unavailable
 from postroom.git.repository import Repository
 from postroom.provisioning.confinement import Confinement, Surroundings

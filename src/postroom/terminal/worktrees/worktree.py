@@ -8,10 +8,10 @@ from contextlib import suppress
 from pathlib import Path
 
 from postroom.core.files import write_atomically
+from postroom.core.text import some_of
 from postroom.errors import Conflict
 from postroom.git.borrowing import find_keys
 from postroom.git.files import delete, locked
-from postroom.git.limits import some_of
 from postroom.git.repository import GitError, Repository
 from postroom.git.worktree_submodules import check_out_submodules
 from postroom.provisioning.installed import copy_installed, list_ignored, list_installed

@@ -9,7 +9,7 @@ from postroom.checking.recipes.api import Recipe, one_line
 from postroom.core.dialog import Rows
 from postroom.core.preview import Preview
 from postroom.core.settings import Runner
-from postroom.git.limits import some_of
+from postroom.core.text import some_of
 from postroom.programs import accounts
 from postroom.unattended.runners.configuration.permissions import describe_permissions
 

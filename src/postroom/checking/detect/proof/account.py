@@ -5,6 +5,8 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from posixpath import dirname
 
+from postroom.core.text import some_of
+
 SHOWN_NAMES = 8
 
 
@@ -17,11 +19,7 @@ class Account:
 
 
 def list_names(names: Collection[str]) -> str:
-    names = list(dict.fromkeys(names))
-    shown = ", ".join(names[:SHOWN_NAMES])
-    if len(names) > SHOWN_NAMES:
-        return f"{shown} and {len(names) - SHOWN_NAMES} more"
-    return shown
+    return some_of(list(dict.fromkeys(names)), limit=SHOWN_NAMES)
 
 
 def list_files(paths: Collection[str]) -> str:

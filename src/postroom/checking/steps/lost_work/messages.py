@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from postroom.checking.finding_kinds import on_one_line
 from postroom.checking.steps.lost_work.work import Loss
-from postroom.core.listing import some_of
+from postroom.core.text import some_of
 
 MAX_SHOWN = 20
 

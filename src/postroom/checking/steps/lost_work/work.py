@@ -11,9 +11,9 @@ from postroom.checking.steps.lost_work.contract import Contracts, Declared
 from postroom.checking.steps.lost_work.lines import LineSearch, MissingPlaces, Place, find_unexplained, list_places
 from postroom.checking.steps.lost_work.steps import Step, Steps, find_contained, find_present
 from postroom.core.check_requests import Handover, Lineage
+from postroom.core.text import some_of
 from postroom.git.edits import commit_edited
 from postroom.git.inclusion import has_changes_of
-from postroom.git.limits import some_of
 from postroom.git.line_changes import Edit, read_line_changes
 from postroom.git.repository import Repository
 

@@ -4,7 +4,7 @@ import os
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from postroom.git.limits import some_of
+from postroom.core.text import some_of
 from postroom.git.listings import Listings
 from postroom.git.repository import Repository
 from postroom.git.uncommitted import commit_work

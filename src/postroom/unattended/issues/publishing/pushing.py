@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 from postroom.core.markdown import quoted
 from postroom.core.markup import clip, code_span
+from postroom.core.text import some_of
 from postroom.forges.model import Repository
 from postroom.queue.outbox.model import Attempt, PermanentFailure
 from postroom.queue.outbox.service import Outbox
@@ -179,7 +180,5 @@ def _commit_message(work: DoneWork, record: Record) -> str:
 
 
 def _describe_leak(leak: Leaked) -> str:
-    listed = ", ".join(code_span(secret.replace("`", "")) for secret in leak.found[:MAX_LEAKS])
-    if len(leak.found) > MAX_LEAKS:
-        listed += f" and {len(leak.found) - MAX_LEAKS} more"
+    listed = some_of([code_span(secret.replace("`", "")) for secret in leak.found], limit=MAX_LEAKS)
     return f"the search for secrets found {listed}"

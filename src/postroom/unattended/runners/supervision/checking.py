@@ -20,6 +20,7 @@ from postroom.checking.change.api import (
 from postroom.checking.findings import Base, Finding
 from postroom.checking.recipes.api import Recipe
 from postroom.checking.reporting.api import advise
+from postroom.core.text import some_of
 from postroom.git.files import delete
 from postroom.sandbox.isolation import Contacts
 from postroom.sandbox.shell import Shell
@@ -264,7 +265,5 @@ class RunChecks:
         paths = self._list_ignored()
         if not paths:
             return text
-        names = ", ".join(paths[:SHOWN_IGNORED])
-        if len(paths) > SHOWN_IGNORED:
-            names += f" and {len(paths) - SHOWN_IGNORED:,} more"
+        names = some_of(paths, limit=SHOWN_IGNORED)
         return f"{text} Git ignores these files of yours, so they are not there: {names}."

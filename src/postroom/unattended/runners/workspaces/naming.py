@@ -2,11 +2,8 @@
 
 from collections.abc import Sequence
 
-MAX_NAMED = 5
+from postroom.core.text import some_of
 
 
 def list_paths(paths: Sequence[str]) -> str:
-    names = ", ".join(map(repr, paths[:MAX_NAMED]))
-    if len(paths) > MAX_NAMED:
-        names += f" and {len(paths) - MAX_NAMED} more"
-    return names
+    return some_of([repr(path) for path in paths])

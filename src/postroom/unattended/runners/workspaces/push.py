@@ -8,7 +8,7 @@ from typing import Literal
 
 from postroom.checking.leaks import Leak, Search
 from postroom.checking.steps.commits import list_step_commits
-from postroom.core.listing import some_of
+from postroom.core.text import some_of
 from postroom.core.work import Work
 from postroom.forges.errors import ForgeError, Rejected, Temporary
 from postroom.forges.forge import Forge
