@@ -6,18 +6,18 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from fnmatch import translate
-from typing import Any
+from typing import Any, NamedTuple
 
 from postroom.core.files import parse_toml
 
 Key = tuple[str, ...]
 
 _MANIFESTS = """
-    *.lock *.lockb *.lockfile *.locked *-lock.* *.lock.* .tool-versions .*-version mise.toml .mise.toml
+    .tool-versions .*-version mise.toml .mise.toml
     pyproject.toml setup.py setup.cfg Pipfile tox.ini tox.toml hatch.toml uv.toml poetry.toml pdm.toml pixi.toml
     pylock*.toml *requirements*.txt *requirements*.in *constraints*.txt environment*.yml environment*.yaml
-    package.json npm-shrinkwrap.json pnpm-workspace.yaml .npmrc .nvmrc .yarnrc* .pnpmfile.* bunfig.toml deno.json*
-    patches/*.patch Cargo.toml rust-toolchain* go.mod go.sum go.work* Gemfile *.gemspec composer.json mix.exs
+    package.json pnpm-workspace.yaml .npmrc .nvmrc .yarnrc* .pnpmfile.* bunfig.toml deno.json*
+    patches/*.patch Cargo.toml rust-toolchain* go.mod go.work* Gemfile *.gemspec composer.json mix.exs
     pom.xml *.gradle *.gradle.kts gradle*.properties *.versions.toml *.sbt *.csproj *.fsproj Directory.*.props
     Package.swift Package.resolved Podfile pubspec.yaml CMakeLists.txt meson.build conanfile.* vcpkg.json
     Makefile GNUmakefile justfile
@@ -31,9 +31,39 @@ _METADATA_KEY = re.compile(
     r"(project|package|build-system|tool\.(poetry|setuptools|flit|bump\w*)|name|version|description|keywords|authors?"
     r"|contributors|license|repository|homepage|bugs|funding|engines|files|main|module|types|exports|bin)\b"
 )
-_LOCK_FILE = re.compile(r"[.-]lock[\w.]*$|\bgo\.sum$")
+_OTHER_LOCK_FILE = re.compile(r"(\.lock(b|file|ed)?|[.-]lock\.(json|ya?ml|toml|hcl|txt)|\bgo\.sum)$", re.IGNORECASE)
+"""Not every name with `lock` is one: `file-lock.ts` is source code."""
 _REQUIREMENT = re.compile(r"\w+\+?\w*://\S+|\w[\w.-]*")
 _GO_MODULE = re.compile(r"(?m)^(?:require |\t)(\S+) v\S+$")
+
+
+class LockFile(NamedTuple):
+    """A package manager's lock file: the manifest that it belongs to, and the commands that install from it."""
+
+    manifest: str
+    install: str
+    """For a person's checkout. It may update the lock file."""
+    frozen_install: str = ""
+    """For a recipe's setup. Only Node's follows from the lock file alone."""
+
+
+LOCK_FILES = {
+    "uv.lock": LockFile("pyproject.toml", "uv sync --inexact"),
+    "poetry.lock": LockFile("pyproject.toml", "poetry install"),
+    "pdm.lock": LockFile("pyproject.toml", "pdm install"),
+    "Pipfile.lock": LockFile("Pipfile", "pipenv install --dev"),
+    "pnpm-lock.yaml": LockFile("package.json", "pnpm install", "pnpm install --frozen-lockfile"),
+    "yarn.lock": LockFile("package.json", "yarn install", "yarn install --frozen-lockfile"),
+    "bun.lock": LockFile("package.json", "bun install", "bun install --frozen-lockfile"),
+    "bun.lockb": LockFile("package.json", "bun install", "bun install --frozen-lockfile"),
+    "package-lock.json": LockFile("package.json", "npm install", "npm ci"),
+    "npm-shrinkwrap.json": LockFile("package.json", "npm install", "npm ci"),
+    "Gemfile.lock": LockFile("Gemfile", "bundle install"),
+    "composer.lock": LockFile("composer.json", "composer install"),
+    "mix.lock": LockFile("mix.exs", "mix deps.get"),
+}
+"""Go, Cargo and Maven are missing, since their test commands install what they need."""
+NODE_LOCK_FILES = {name: lock for name, lock in LOCK_FILES.items() if lock.manifest == "package.json"}
 
 
 @dataclass
@@ -53,11 +83,11 @@ def has_manifest(paths: Iterable[str], command: str) -> bool:
 
 
 def is_manifest(path: str) -> bool:
-    return bool(_MANIFEST.match(path))
+    return bool(_MANIFEST.match(path)) or is_lock_file(path)
 
 
 def is_lock_file(path: str) -> bool:
-    return is_manifest(path) and bool(_LOCK_FILE.search(path))
+    return posixpath.basename(path) in LOCK_FILES or bool(_OTHER_LOCK_FILE.search(path))
 
 
 def parse(path: str, text: str) -> Manifest | None:

@@ -10,6 +10,7 @@ import tree_sitter_javascript
 import tree_sitter_python
 import tree_sitter_typescript
 
+from postroom.checking.manifests import is_lock_file
 from postroom.core.files import decode
 
 
@@ -82,8 +83,8 @@ _HASH_COMMENTS = _words(".rb .ex .pl .pm .r .jl .cr .nim .sh")
 _OTHER_SOURCES = _words(".lua .hs .ml .erl .clj .vb .f90")
 _HASH_SETTINGS = _words(".toml .yml .yaml .cfg .ini")
 _NO_CODE = re.compile(
-    r"\.(md|mdx|markdown|rst|adoc|pyi|d\.[cm]?ts|lock|lockfile|min\.(js|css)|(js|css)\.map)$|[.-]lock\.(json|yaml)$"
-    r"|(^|/)(go\.sum|npm-shrinkwrap\.json|\.gitignore|\.mailmap|docs?/.*\.txt"
+    r"\.(md|mdx|markdown|rst|adoc|pyi|d\.[cm]?ts|min\.(js|css)|(js|css)\.map)$"
+    r"|(^|/)(\.gitignore|\.mailmap|docs?/.*\.txt"
     r"|(README|LICEN[CS]E|COPYING|NOTICE|AUTHORS|CONTRIBUTORS|CHANGES|CHANGELOG|HISTORY|NEWS)(\.txt)?)$"
 )
 _AUXILIARY = re.compile(
@@ -124,7 +125,7 @@ def is_migration(path: str) -> bool:
 
 def has_no_code(path: str, content: bytes) -> bool:
     """Whether a file is documentation, has only types, or is written by a tool."""
-    return bool(_NO_CODE.search(path)) or is_generated(content)
+    return bool(_NO_CODE.search(path)) or is_lock_file(path) or is_generated(content)
 
 
 def is_generated(content: bytes) -> bool:

@@ -11,10 +11,10 @@ from postroom.checking.detect.candidates import find_candidates, node
 from postroom.checking.detect.candidates.folder import Folder
 from postroom.checking.detect.ci.roles import examine
 from postroom.checking.evidence import mutation
+from postroom.checking.manifests import LOCK_FILES
 
 FEW_FILES = 5
 """With fewer source files and no tests, a folder beside others is not worth a verdict."""
-_LOCKS = ("uv.lock", "poetry.lock", "pdm.lock", "Pipfile.lock", "Gemfile.lock", *candidates.NODE_INSTALLS)
 _SERVED = re.compile(r"(^|/)(static|assets|public|templates|media|www)/")
 
 
@@ -122,9 +122,9 @@ def _includes(root: Folder, outer: Location, inner: Location, tested: Collection
     """Return whether a project is tested together with the one around it, as in a workspace."""
     folder = folder_of(root, inner.directory)
     is_member = inner.language == "node" and node.find_workspace(folder) is not folder
-    if inner in tested or (folder.first(*_LOCKS) and not is_member):
+    if inner in tested or (folder.first(*LOCK_FILES) and not is_member):
         return False
-    has_only_settings = outer.language == "python" and not folder_of(root, outer.directory).first(*_LOCKS)
+    has_only_settings = outer.language == "python" and not folder_of(root, outer.directory).first(*LOCK_FILES)
     return outer in tested or (not has_only_settings and _has_tests(root, outer))
 
 

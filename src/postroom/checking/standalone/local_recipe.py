@@ -9,6 +9,7 @@ from functools import cache, partial
 from pathlib import Path
 
 from postroom.checking.inventory import parents
+from postroom.checking.manifests import NODE_LOCK_FILES
 from postroom.checking.outcome import CannotCheck
 from postroom.checking.recipes.project import Project
 from postroom.checking.recipes.recipe import Recipe
@@ -17,7 +18,6 @@ from postroom.core.dialog import Dialog
 from postroom.git.generated import is_environment
 
 _LAUNCHER = re.compile(r"(\.venv/bin/|uv run )python ")
-_NODE_LOCKS = ("package-lock.json", "pnpm-lock.yaml", "yarn.lock", "bun.lock")
 _TASK_RUNNERS = ("make ", "just ", ".venv/bin/tox ")
 """These often install before they test."""
 
@@ -52,7 +52,7 @@ def _find_plain_checks(root: Path, changed: Collection[str]) -> list[Check]:
 
 def _is_installed_alone(folder: Path) -> bool:
     """The members of a Node workspace have a `node_modules` too, but no lock file."""
-    has_lock = any((folder / name).exists() for name in _NODE_LOCKS)
+    has_lock = any((folder / name).exists() for name in NODE_LOCK_FILES)
     return is_environment(folder / ".venv") or (has_lock and is_environment(folder / "node_modules"))
 
 

@@ -12,20 +12,6 @@ from postroom.git.listings import Listings
 from postroom.git.objects import read_texts
 from postroom.git.repository import Git
 
-_LOCK_FILES = {
-    "uv.lock": ("pyproject.toml", "uv sync --inexact"),
-    "poetry.lock": ("pyproject.toml", "poetry install"),
-    "pdm.lock": ("pyproject.toml", "pdm install"),
-    "Pipfile.lock": ("Pipfile", "pipenv install --dev"),
-    "pnpm-lock.yaml": ("package.json", "pnpm install"),
-    "yarn.lock": ("package.json", "yarn install"),
-    "bun.lock": ("package.json", "bun install"),
-    "package-lock.json": ("package.json", "npm install"),
-    "Gemfile.lock": ("Gemfile", "bundle install"),
-    "composer.lock": ("composer.json", "composer install"),
-    "mix.lock": ("mix.exs", "mix deps.get"),
-}
-"""Each with its manifest and its command. Go, Cargo and Maven install what their tests need."""
 _WITHOUT_LOCK = {
     "pyproject.toml": "python -m pip install -e .",
     "setup.py": "python -m pip install -e .",
@@ -54,9 +40,9 @@ def _find_command(path: str, files: Collection[str]) -> str:
     if fnmatch(path, "*requirements*.txt"):
         return _describe(f"python -m pip install -r {shlex.quote(name)}", folder)
     for parent in PurePosixPath(path).parents:
-        for lock, (manifest, command) in _LOCK_FILES.items():
-            if name in (lock, manifest) and str(parent / lock) in files:
-                return _describe(command, "/".join(parent.parts))
+        for lock_name, lock in manifests.LOCK_FILES.items():
+            if name in (lock_name, lock.manifest) and str(parent / lock_name) in files:
+                return _describe(lock.install, "/".join(parent.parts))
     return _describe(_WITHOUT_LOCK[name], folder) if name in _WITHOUT_LOCK else ""
 
 

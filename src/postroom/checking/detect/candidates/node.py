@@ -9,18 +9,11 @@ from typing import NamedTuple
 
 from postroom.checking.detect.candidates.folder import Folder, strings, table
 from postroom.checking.detect.model import Commands
+from postroom.checking.manifests import NODE_LOCK_FILES
 from postroom.checking.testing import scripts
 
 MANIFESTS = ("package.json",)
 SUFFIXES = (".js", ".mjs", ".cjs", ".jsx", ".ts", ".mts", ".cts", ".tsx", ".vue", ".svelte")
-NODE_INSTALLS = {
-    "pnpm-lock.yaml": "pnpm install --frozen-lockfile",
-    "yarn.lock": "yarn install --frozen-lockfile",
-    "bun.lock": "bun install --frozen-lockfile",
-    "bun.lockb": "bun install --frozen-lockfile",
-    "package-lock.json": "npm ci",
-    "npm-shrinkwrap.json": "npm ci",
-}
 _UNLOCKED = {"npm": "--no-package-lock", "pnpm": "--no-lockfile", "yarn": "--no-lockfile", "bun": "--no-save"}
 _IN_ALL_PACKAGES = {
     "npm": "run {} --workspaces --if-present",
@@ -115,10 +108,13 @@ def _find_managers(workspace: Folder) -> list[Manager]:
 
     The project's own, then that one through npx, whose scripts find it on the PATH, and at last plain npm.
     """
-    locks = {command.split()[0]: file for file, command in NODE_INSTALLS.items() if workspace.first(file)}
+    locks = {lock.install.split()[0]: file for file, lock in NODE_LOCK_FILES.items() if workspace.first(file)}
     name, version = _identify_manager(workspace, locks)
     lock = workspace.text(locks.get(name, ""))
-    install = NODE_INSTALLS[locks[name]].partition(" ")[2] if name in locks else f"install {_UNLOCKED[name]}"
+    if name in locks:
+        install = NODE_LOCK_FILES[locks[name]].frozen_install.partition(" ")[2]
+    else:
+        install = f"install {_UNLOCKED[name]}"
     kind = name
     package = name
     if name == "yarn" and _is_berry(version, lock):
