@@ -2,8 +2,8 @@
 
 import pytest
 
-from postroom.core.browser_steps import BrowserStep, parse_visit
-from postroom.core.preview import parse_preview
+from postroom.core.preview.browser_steps import BrowserStep, parse_visit
+from postroom.core.preview.settings import parse_preview
 
 
 @pytest.mark.parametrize(

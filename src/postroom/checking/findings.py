@@ -19,7 +19,7 @@ from postroom.checking.finding_kinds import (
 from postroom.checking.finding_kinds import Kind as Kind
 from postroom.checking.finding_kinds import Level as Level
 from postroom.checking.finding_kinds import Omission as Omission
-from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
+from postroom.core.preview.browser_steps import ANONYMOUS, SEPARATOR
 from postroom.core.requirement_results import RequirementResult
 from postroom.core.text import some_of
 

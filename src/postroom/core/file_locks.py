@@ -1,16 +1,23 @@
-"""Wait for a lock on a file, with a deadline."""
+"""Wait for a lock on a file or folder, with a deadline."""
 
 import fcntl
 import os
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
 
 from postroom.core.data_folder import data_folder
 from postroom.errors import TooSlow
 
 POLL_S = 0.02
 LOCK_TIMEOUT_S = 300
+FOLDER_TIMEOUT_S = 600.0
+MAX_TURN_WAIT_S = 4 * 3600
+
+
+class LockBusy(OSError):
+    """Another process holds a lock."""
 
 
 def acquire_lock(descriptor: int, *, timeout_s: float, shared: bool = False) -> None:
@@ -25,6 +32,48 @@ def acquire_lock(descriptor: int, *, timeout_s: float, shared: bool = False) -> 
             if time.monotonic() > deadline:
                 raise TimeoutError(f"another process has held its lock for {timeout_s:g} s") from None
         time.sleep(POLL_S)
+
+
+@contextmanager
+def locked(path: Path, *, timeout_s: float = FOLDER_TIMEOUT_S, shared: bool = False) -> Iterator[None]:
+    """Hold a lock on an existing file or folder."""
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        try:
+            acquire_lock(descriptor, timeout_s=timeout_s, shared=shared)
+        except TimeoutError:
+            raise LockBusy(f"another run still holds the lock on {path}") from None
+        yield
+    finally:
+        os.close(descriptor)
+
+
+@contextmanager
+def take_turn(paths: Sequence[Path], *, while_waiting: Callable[[], None]) -> Iterator[None]:
+    """Hold the first of these locks that becomes free. Other processes may keep them for as long as their tests take.
+
+    The deadline is for each holder, since a long line is no stall. `while_waiting` is called again and again, and may
+    raise to give up.
+    """
+    deadlines: dict[int, float] = {}
+    with ExitStack() as stack:
+        while not any(_try_lock(path, stack) for path in paths):
+            taken_at = max(path.stat().st_mtime_ns for path in paths)
+            deadline = deadlines.setdefault(taken_at, time.monotonic() + MAX_TURN_WAIT_S)
+            if time.monotonic() > deadline:
+                raise LockBusy(f"another run still holds the lock on {paths[0]}")
+            while_waiting()
+            time.sleep(POLL_S)
+        yield
+
+
+def _try_lock(path: Path, stack: ExitStack) -> bool:
+    try:
+        stack.enter_context(locked(path, timeout_s=-1))
+    except LockBusy:
+        return False
+    os.utime(path)
+    return True
 
 
 @contextmanager

@@ -80,7 +80,7 @@ class Capacity(NamedTuple):
             _read_maximum(cgroup / "memory/memory.limit_in_bytes"),
         )
         tasks = min(_read_maximum(cgroup / "pids.max"), _read_maximum(cgroup / "pids/pids.max"))
-        return cls(memory_bytes / 10**9, os.cpu_count() or 1, tasks)
+        return cls(memory_bytes / 10**9, count_usable_cores(cgroup), tasks)
 
     @property
     def process_limit(self) -> int:

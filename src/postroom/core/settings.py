@@ -20,7 +20,7 @@ from postroom.core.address import ADMIN_TOKEN, DATA_FOLDER, SOCKET, TERMINAL_SOC
 from postroom.core.checks import Check, check_command, check_coverage, check_from_ci, check_only, parse_checks
 from postroom.core.files import check_database_url, expand_path, read_text
 from postroom.core.hosts import Host
-from postroom.core.preview import Preview, parse_preview
+from postroom.core.preview.settings import Preview, parse_preview
 from postroom.core.repository import check_directory
 
 REFERENCES = ("env:", "file:")

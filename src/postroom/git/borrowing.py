@@ -3,8 +3,8 @@
 import shutil
 from pathlib import Path
 
+from postroom.core.folders import delete
 from postroom.git.clone import SHARED_REFS, Clone
-from postroom.git.files import delete
 from postroom.git.gitdir import GitDirectory
 from postroom.git.repository import Repository
 

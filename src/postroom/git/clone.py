@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Literal
 
 from postroom.core.files import warn_on_error
+from postroom.core.machine_limits import count_usable_cores
 from postroom.core.repository import repository_name
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import commit_cache, conversions, hooks
@@ -116,7 +117,7 @@ class Clone:
         if index:
             self.adopt_index(index)
         else:
-            workers = self.source.config.get("checkout.workers", str(min(os.cpu_count() or 1, 8)))
+            workers = self.source.config.get("checkout.workers", str(min(count_usable_cores(), 8)))
             self.indexed.configured({"checkout.workers": workers})("read-tree", "--reset", "-u", commit)
             self.settle()
 

@@ -8,8 +8,8 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.core.file_locks import LockBusy, locked
 from postroom.git.clone import SHARED_REFS
-from postroom.git.files import locked
 from postroom.git.repository import FETCH_TIMEOUT_S, GitError, Repository
 
 BRANCH_REMOTE = "postroom.remote"
@@ -105,7 +105,7 @@ def fetch(
                 except GitError as error:
                     if not _remove_stale_lock(git, str(error)):
                         raise
-    except GitError as error:
+    except (GitError, LockBusy) as error:
         return [re.sub(r"://[^/\s]*@", "://", f"Could not fetch from {remote}: {error}")]
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from postroom.git.files import delete
+from postroom.core.folders import delete
 from postroom.git.listings import Listings
 from postroom.git.remotes import default_remote
 from postroom.git.repository import Repository

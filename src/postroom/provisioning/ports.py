@@ -7,9 +7,9 @@ from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
+from postroom.core.file_locks import locked
 from postroom.core.files import write_atomically
 from postroom.core.fingerprint import digest
-from postroom.git.files import locked
 
 BLOCK_SIZE = 10
 BLOCKS = [port for port in range(20_000, 30_000, BLOCK_SIZE) if port % 100]

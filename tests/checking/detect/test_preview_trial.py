@@ -10,7 +10,7 @@ from postroom.checking.detect.model import TrialRequest
 from postroom.checking.detect.steps import TrialProgress, TrialSteps
 from postroom.checking.recipes.project import Project
 from postroom.checking.recipes.recipe import Recipe
-from postroom.core.preview import Preview
+from postroom.core.preview.settings import Preview
 from postroom.sandbox.config import Environment, SandboxConfig
 from unattended.runners.repositories import sh
 

@@ -14,8 +14,8 @@ from postroom.checking.detect.ci import roles
 from postroom.checking.evidence import mutation
 from postroom.checking.testing import reports
 from postroom.checking.testing.model import BadReport
+from postroom.core.folders import delete
 from postroom.git import copies
-from postroom.git.files import delete
 from postroom.git.gitdir import GitDirectory
 from postroom.mail.identity.model import find_branch
 from postroom.programs import claude_settings, program_for

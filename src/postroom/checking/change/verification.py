@@ -15,11 +15,11 @@ from postroom.checking.findings import Base
 from postroom.checking.recipes.project import FILE, BrokenProject, Project
 from postroom.checking.recipes.recipe import Recipe, needs_of
 from postroom.checking.workspaces.check_workspace import HOME, CheckWorkspace
+from postroom.core.file_locks import locked
 from postroom.core.fingerprint import digest
 from postroom.core.redaction import Redactor
 from postroom.git import partial, places
 from postroom.git.copies import check_copy_paths
-from postroom.git.files import locked
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox import secret_files
 from postroom.sandbox.config import Environment, SandboxConfig

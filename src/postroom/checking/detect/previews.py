@@ -11,7 +11,7 @@ from postroom.checking.detect.remedies import find_error
 from postroom.checking.detect.steps import TrialSteps
 from postroom.checking.preview.camera import find_obstacle, photograph
 from postroom.checking.recipes.recipe import Recipe
-from postroom.core.preview import Preview
+from postroom.core.preview.settings import Preview
 
 FORMAT = """\
 [preview]  # only for a web application: how it starts for screenshots, after the checks' setup

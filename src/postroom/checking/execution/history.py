@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from postroom.checking.recipes.recipe import Recipe
+from postroom.core.file_locks import locked
 from postroom.core.files import warn_on_error, write_atomically
 from postroom.core.fingerprint import digest
 from postroom.core.repository import repository_name
-from postroom.git.files import locked
 from postroom.git.repository import Git
 
 MAX_TREES = 200

@@ -9,8 +9,8 @@ from dataclasses import asdict
 from pathlib import Path
 
 from postroom.checking.model import CheckResult, Verification
+from postroom.core.file_locks import take_turn
 from postroom.core.files import warn_on_error, write_atomically
-from postroom.git.files import take_turn
 
 FORMAT = 3
 """A part of each key, so that no process reads a result with other fields than it knows."""

@@ -7,9 +7,9 @@ from pathlib import Path
 
 from postroom.checking.recipes.recipe import Recipe
 from postroom.core.dotenv import is_settings_file, replace_values
+from postroom.core.folders import delete
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.clone import SHARED_REFS, Clone
-from postroom.git.files import delete
 from postroom.git.listings import Listings, TreeEntry
 from postroom.git.repository import Repository
 from postroom.provisioning.installed import Installed, copy_in_threads

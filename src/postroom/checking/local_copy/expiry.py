@@ -9,8 +9,9 @@ from contextlib import suppress
 from pathlib import Path
 
 from postroom.core import scratch
+from postroom.core.file_locks import locked
+from postroom.core.folders import delete
 from postroom.git import places
-from postroom.git.files import delete, locked
 
 FOLDER = "_local"
 """Has the copies, among the other checkouts of checks."""

@@ -9,11 +9,11 @@ from pathlib import Path
 from postroom.checking.local_copy import expiry
 from postroom.checking.outcome import CannotCheck
 from postroom.core.check_requests import CheckProgress
+from postroom.core.file_locks import LockBusy, locked, take_turn
 from postroom.core.files import FULL_DISK
 from postroom.core.fingerprint import digest
 from postroom.core.repository import repository_name
 from postroom.git import places
-from postroom.git.files import Busy, locked, take_turn
 
 _LOCKS = ".locks"
 _NOTE = "note.json"
@@ -94,7 +94,7 @@ def _read_note(lock: Path) -> CheckProgress:
         try:
             with locked(lock / _NOTE, timeout_s=-1, shared=True):
                 pass
-        except Busy:
+        except LockBusy:
             return CheckProgress(**json.loads((lock / _NOTE).read_text()))
     return CheckProgress(state="behind_other")
 

@@ -18,8 +18,8 @@ from postroom.checking.preview.browser import Browser, BrowserError
 from postroom.checking.preview.model import Shot
 from postroom.checking.preview.tab import Tab
 from postroom.checking.preview.visitor import Visitor
-from postroom.core.browser_steps import Visit, parse_steps, parse_visit
 from postroom.core.exits import describe_exit
+from postroom.core.preview.browser_steps import Visit, parse_steps, parse_visit
 
 EXCHANGE_TIMEOUT_S = 60
 WARM_UP_S = 20

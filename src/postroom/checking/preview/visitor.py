@@ -9,7 +9,7 @@ from functools import partial
 from postroom.checking.preview.browser import BrowserError
 from postroom.checking.preview.model import Shot
 from postroom.checking.preview.tab import QUIET_S, Tab
-from postroom.core.browser_steps import KEY_CODES, BrowserStep
+from postroom.core.preview.browser_steps import KEY_CODES, BrowserStep
 
 ELEMENT_TIMEOUT_S = 5.0
 """How long a page that has settled may take to show what a step expects."""

@@ -7,7 +7,7 @@ from typing import Any, Self
 
 from postroom.core.checks import Check, Service, as_table, parse_checks, parse_table
 from postroom.core.files import decode, normalize_newlines, parse_toml
-from postroom.core.preview import Preview, parse_preview
+from postroom.core.preview.settings import Preview, parse_preview
 from postroom.git.repository import Git
 
 FILE = ".postroom.toml"

@@ -12,7 +12,7 @@ from typing import Any, Self
 from postroom.checking.recipes.project import FILE, BrokenProject, Project
 from postroom.checking.testing.commands import without_report
 from postroom.core.checks import Check, find_typos, port_of
-from postroom.core.preview import Preview
+from postroom.core.preview.settings import Preview
 from postroom.git.repository import Git
 from postroom.sandbox.needs import Needs
 

@@ -25,9 +25,10 @@ from postroom.checking.standalone.revisions import find_revisions
 from postroom.checking.standalone.timing import StepTimer
 from postroom.checking.testing.commands import one_line
 from postroom.core.dialog import Dialog
+from postroom.core.file_locks import take_turn
+from postroom.core.folders import size
 from postroom.core.text import some_of
 from postroom.errors import Invalid
-from postroom.git.files import size, take_turn
 from postroom.git.repository import Repository
 from postroom.sandbox import bubblewrap, quarantine
 from postroom.sandbox.config import Environment, SandboxConfig

@@ -11,8 +11,8 @@ from postroom.checking.configuration import Configuration
 from postroom.core.caller import TRIAL_RUN
 from postroom.core.dialog import Dialog
 from postroom.core.fingerprint import digest
+from postroom.core.folders import delete
 from postroom.core.untrusted import UntrustedFolder
-from postroom.git.files import delete
 from postroom.programs import Program, program_for
 from postroom.sandbox.config import SandboxConfig, folders_of
 from postroom.sandbox.profile import SandboxProfile

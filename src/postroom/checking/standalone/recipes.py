@@ -20,7 +20,7 @@ from postroom.checking.recipes.resolution import overrides_of, with_findings
 from postroom.core.checks import Check
 from postroom.core.dialog import Dialog
 from postroom.core.fingerprint import digest
-from postroom.git.files import move_to_trash
+from postroom.core.folders import move_to_trash
 from postroom.git.repository import Repository
 from postroom.sandbox.causes import end_with_cause
 from postroom.sandbox.config import Environment, SandboxConfig

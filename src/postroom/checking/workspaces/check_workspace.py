@@ -22,11 +22,11 @@ from postroom.checking.workspaces.setup_record import SetupRecord
 from postroom.checking.workspaces.setups import reason_to_repeat, runs_only_package_managers
 from postroom.checking.workspaces.spare_setup import RECORD, SPARE_FOLDER, swap_setups
 from postroom.core.fingerprint import digest
+from postroom.core.folders import delete, move_to_trash
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git import submodules
 from postroom.git.clone import SHARED_REFS, Clone, ignore
 from postroom.git.copies import check_copy_paths, copy_files
-from postroom.git.files import delete, move_to_trash
 from postroom.git.generated import is_bytecode
 from postroom.git.listings import Listings
 from postroom.git.repository import EncryptedRepository, GitError, Repository

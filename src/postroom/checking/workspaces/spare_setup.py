@@ -6,8 +6,8 @@ from pathlib import Path
 
 from postroom.checking.workspaces.base_cache import BaseCache, move
 from postroom.checking.workspaces.setup_record import SetupRecord
+from postroom.core.folders import move_to_trash
 from postroom.core.untrusted import UntrustedFolder
-from postroom.git.files import move_to_trash
 
 SPARE_FOLDER = "shelf"
 """The folder in the workspace. No command can reach it."""

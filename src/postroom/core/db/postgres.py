@@ -15,6 +15,7 @@ import psycopg
 from psycopg import errors
 from psycopg_pool import PoolTimeout
 
+from postroom.core.database_locks import is_joined
 from postroom.core.db.connections import (
     REPLY_MARGIN_S,
     SERVER_KEEPALIVES,
@@ -40,7 +41,6 @@ from postroom.core.db.notify import PostgresSignals
 from postroom.core.db.pool import Pool, is_idle
 from postroom.core.db.schema import Importer, import_if_foreign, pending_migrations
 from postroom.core.db.tasks import stop_tasks
-from postroom.core.locks import is_joined
 from postroom.errors import Contended, Invalid, PostroomError, Unavailable
 
 T = TypeVar("T")

@@ -8,11 +8,11 @@ from typing import Annotated, Any
 from fastapi import Body, Depends, Query, Request, Response
 from pydantic_core import to_json
 
+from postroom.core.database_locks import is_joined
 from postroom.core.http.busy import BusyRoute
 from postroom.core.http.http import while_connected
 from postroom.core.http.services import services_of
 from postroom.core.http.spool import spool_json
-from postroom.core.locks import is_joined
 from postroom.core.operations import Operation, Operations, is_model, render
 from postroom.errors import Conflict, Contended, Invalid
 

@@ -7,7 +7,6 @@ from typing import Annotated, Any, Literal, Self
 from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints, ValidationInfo
 from pydantic_core import to_json
 
-from postroom.core.browser_steps import parse_visit
 from postroom.core.fields import (
     AGENT_NAME,
     MAX_NOTE,
@@ -24,6 +23,7 @@ from postroom.core.fields import (
     Reason,
 )
 from postroom.core.ids import new_id
+from postroom.core.preview.browser_steps import parse_visit
 from postroom.core.redaction import redact_message
 from postroom.core.requirement_results import PREFIX
 from postroom.core.requirements import MAX_REQUIREMENTS, Requirement, RequirementList, dump_requirements

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from postroom.git.files import delete
+from postroom.core.folders import delete
 from postroom.sandbox.conda.prefix import MANIFEST, Prefix, complete
 from postroom.sandbox.model import Interrupted
 from postroom.sandbox.toolchain import MissingTool

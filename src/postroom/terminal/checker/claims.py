@@ -9,7 +9,7 @@ from pathlib import Path
 
 from postroom.core.files import write_atomically
 from postroom.core.fingerprint import digest
-from postroom.git.files import delete
+from postroom.core.folders import delete
 
 KEEP_S = 30 * 24 * 3600
 

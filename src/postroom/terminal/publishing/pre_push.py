@@ -11,9 +11,9 @@ from typing import NamedTuple
 from postroom.checking.configuration import Configuration
 from postroom.checking.local_copy.api import LocalCopy, lock_local_folder
 from postroom.checking.recipes.api import Project, Recipe
+from postroom.core.folders import delete
 from postroom.errors import Forbidden
 from postroom.git.borrowing import borrow
-from postroom.git.files import delete
 from postroom.git.repository import Repository
 from postroom.provisioning.confinement import Surroundings
 from postroom.provisioning.templates import parse_templates

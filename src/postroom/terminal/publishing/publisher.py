@@ -17,7 +17,7 @@ from postroom.checking.steps.commits import is_plain_merge, list_step_commits
 from postroom.core import settings_loader
 from postroom.core.console import waiting_for
 from postroom.core.data_folder import data_folder
-from postroom.core.file_locks import exclusively
+from postroom.core.file_locks import LockBusy, exclusively
 from postroom.core.files import write_atomically
 from postroom.core.plans import PlanPull, name_branch
 from postroom.core.settings import Settings
@@ -101,7 +101,7 @@ def explaining_errors() -> Iterator[None]:
         raise Unavailable(str(error), hint="repeat this command later") from None
     except ForgeError as error:
         raise PostroomError(str(error), hint=error.hint or None) from None
-    except GitError as error:
+    except (GitError, LockBusy) as error:
         raise PostroomError(str(error)) from None
     finally:
         http.tap.reset(token)

@@ -5,6 +5,7 @@ from pathlib import Path
 
 from postroom.core.console import say, warn
 from postroom.core.data_folder import data_folder
+from postroom.core.file_locks import LockBusy
 from postroom.core.machine import machine_id
 from postroom.core.repository import repository_name
 from postroom.core.version import call_internal
@@ -34,7 +35,7 @@ def follow_move(checkout: Repository) -> None:
         say(f"The clone has moved from {team.moved_from}. Updating the paths in its team's worktrees and plans…")
         try:
             _follow(team, clone)
-        except GitError as error:
+        except (GitError, LockBusy) as error:
             hint = "move the worktree that git names away, and repeat this command"
             raise Conflict(f"the team cannot follow its clone: {error}", hint=hint) from None
         team.moved_from = ""

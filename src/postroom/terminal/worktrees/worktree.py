@@ -7,11 +7,12 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
+from postroom.core.file_locks import LockBusy, locked
 from postroom.core.files import write_atomically
+from postroom.core.folders import delete
 from postroom.core.text import some_of
 from postroom.errors import Conflict
 from postroom.git.borrowing import find_keys
-from postroom.git.files import delete, locked
 from postroom.git.repository import GitError, Repository
 from postroom.git.worktree_submodules import check_out_submodules
 from postroom.provisioning.installed import copy_installed, list_ignored, list_installed
@@ -39,7 +40,7 @@ def provide_worktree(
         if (worktree.own_git_dir / UNFINISHED_FILE).exists():
             say(f"Copying the ignored files of {clone.folder} into {name}'s worktree…")
             _copy_environment(clone, worktree, say, follows)
-    except GitError as error:
+    except (GitError, LockBusy) as error:
         raise Conflict(f"there is no worktree for {name}: {error}", hint="git worktree list") from None
 
     say(f"{name} works in {worktree.folder}, on {worktree.query('branch', '--show-current') or 'a detached HEAD'}.")

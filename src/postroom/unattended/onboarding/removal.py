@@ -11,10 +11,10 @@ from urllib.parse import urlsplit
 from postroom.checking.detect.model import FailedTrial
 from postroom.checking.recipes.api import CiProofs
 from postroom.core.dialog import Rows
+from postroom.core.file_locks import LockBusy, locked
 from postroom.core.settings import Runner
 from postroom.errors import Conflict
 from postroom.git import places
-from postroom.git.files import Busy, locked
 from postroom.git.remotes import Remote, list_remotes
 from postroom.sandbox.config import folders_of
 from postroom.sources import saved_tokens
@@ -118,7 +118,7 @@ class Removal:
             try:
                 with suppress(FileNotFoundError), locked(job.files.job, timeout_s=0):
                     pass
-            except Busy:
+            except LockBusy:
                 hint = f"wait for it, or save its work and end it: postroom runner stop {job.id}"
                 raise Conflict(f"{job.config.runner} is at work on {job.title!r}", hint=hint) from None
 

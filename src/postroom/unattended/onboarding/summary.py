@@ -7,7 +7,7 @@ from postroom.checking.detect.api import list_names
 from postroom.checking.detect.model import PartResult, TrialOutcome, TrialVerdict
 from postroom.checking.recipes.api import Recipe, one_line
 from postroom.core.dialog import Rows
-from postroom.core.preview import Preview
+from postroom.core.preview.settings import Preview
 from postroom.core.settings import Runner
 from postroom.core.text import some_of
 from postroom.programs import accounts

@@ -19,8 +19,9 @@ import psutil
 from postroom.checking.detect.api import TrialProgress, detect
 from postroom.checking.detect.model import Budget, TrialOutcome, TrialRequest
 from postroom.checking.setup_agent.api import TrialAgent
+from postroom.core.file_locks import locked
+from postroom.core.folders import delete
 from postroom.git import places
-from postroom.git.files import delete, locked
 from postroom.sandbox import child_process
 from postroom.sandbox.config import Environment, SandboxConfig
 from postroom.sandbox.model import Interrupted

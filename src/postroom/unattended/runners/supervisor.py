@@ -15,10 +15,10 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from postroom.core.address import data_folder
+from postroom.core.file_locks import locked
 from postroom.core.files import FULL_DISK, MIN_FREE_BYTES
 from postroom.core.redaction import Redactor
 from postroom.core.version import call_internal, find_mismatch
-from postroom.git.files import locked
 from postroom.programs import TroubleKind, program_for
 from postroom.programs.turn import read_own_budget
 from postroom.sandbox.cleanup import adopt_orphans, end_processes

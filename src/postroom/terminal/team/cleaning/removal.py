@@ -8,9 +8,9 @@ from pathlib import Path
 
 from postroom.checking.local_copy import expiry
 from postroom.checking.local_copy.api import list_local_folders
-from postroom.core.file_locks import exclusively
+from postroom.core.file_locks import LockBusy, exclusively, locked
 from postroom.core.files import MIN_FREE_BYTES, write_atomically
-from postroom.git.files import Busy, delete, locked
+from postroom.core.folders import delete
 from postroom.git.repository import GitError, Repository
 from postroom.provisioning.databases.addresses import find_addresses
 from postroom.provisioning.databases.copies import Ledger, open_session
@@ -62,7 +62,7 @@ def free_space(clone: Repository, data: Path) -> list[Path]:
     emptied = []
     for record in read_records(clone).values():
         for copy in filter(is_full, list_local_folders(data, Path(record.folder))):
-            with suppress(Busy), locked(copy, timeout_s=0):  # a check is running there
+            with suppress(LockBusy), locked(copy, timeout_s=0):  # a check is running there
                 expiry.empty(copy)
                 emptied.append(copy)
     return emptied

@@ -9,7 +9,7 @@ from contextlib import suppress
 from postroom.checking.detect.api import TrialProgress, detect
 from postroom.checking.detect.model import TrialRequest
 from postroom.core.fingerprint import digest
-from postroom.git.files import delete
+from postroom.core.folders import delete
 from postroom.sandbox import child_process
 from postroom.sandbox.cleanup import end_processes
 from postroom.sandbox.config import Environment

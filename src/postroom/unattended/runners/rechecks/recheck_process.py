@@ -26,10 +26,10 @@ from postroom.checking.preview.api import compare_pages
 from postroom.checking.recipes.api import BrokenProject, read_recipe
 from postroom.checking.steps.api import confirm
 from postroom.core.fingerprint import digest
+from postroom.core.folders import delete
 from postroom.core.redaction import Redactor
 from postroom.core.requirement_results import RequirementResult
 from postroom.git import remotes
-from postroom.git.files import delete
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox import child_process, secret_files
 from postroom.sandbox.cleanup import end_processes

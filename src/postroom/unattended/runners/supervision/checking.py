@@ -20,8 +20,8 @@ from postroom.checking.change.api import (
 from postroom.checking.findings import Base, Finding
 from postroom.checking.recipes.api import Recipe
 from postroom.checking.reporting.api import advise
+from postroom.core.folders import delete
 from postroom.core.text import some_of
-from postroom.git.files import delete
 from postroom.sandbox.isolation import Contacts
 from postroom.sandbox.shell import Shell
 from postroom.unattended.runners.job import Job

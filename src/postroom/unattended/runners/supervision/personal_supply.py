@@ -7,7 +7,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from postroom.git.files import delete
+from postroom.core.folders import delete
 from postroom.programs import Program
 from postroom.programs.delivery import BridgedServer, Delivery
 from postroom.programs.personal.bridge import CLIENT, Bridge

@@ -3,9 +3,9 @@
 import shlex
 
 from postroom.checking.recipes.api import Recipe, without_report
-from postroom.core.browser_steps import ANONYMOUS, SEPARATOR
 from postroom.core.checks import port_of
-from postroom.core.preview import Preview
+from postroom.core.preview.browser_steps import ANONYMOUS, SEPARATOR
+from postroom.core.preview.settings import Preview
 from postroom.sandbox.needs import AGENT_VARIABLE
 from postroom.unattended.runners.job import Start
 

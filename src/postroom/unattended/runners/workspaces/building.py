@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.core.folders import delete
 from postroom.git import generated, submodules
 from postroom.git.clone import Clone, Settings, ignore
 from postroom.git.copies import copy_files
-from postroom.git.files import delete
 from postroom.git.repository import GitError
 from postroom.unattended.runners.workspaces import copy_edits, rewrites
 from postroom.unattended.runners.workspaces.starting_point import StartingPoint

@@ -13,9 +13,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from postroom.checking.recipes.api import Recipe
+from postroom.core.file_locks import LockBusy, locked
 from postroom.core.files import MIN_FREE_BYTES, write_atomically
+from postroom.core.folders import delete, size
 from postroom.git import places
-from postroom.git.files import Busy, delete, locked, size
 from postroom.sandbox.config import folders_of
 from postroom.sandbox.conversations import CONVERSATIONS
 from postroom.unattended.runners.job import Job, RunnerConfig
@@ -85,7 +86,7 @@ class Caches:
         """Delete the caches, unless they are in use."""
         aside = self._folder / "home.deleted"
         delete(aside)
-        with suppress(Busy, FileNotFoundError), locked(self._folder, timeout_s=0):
+        with suppress(LockBusy, FileNotFoundError), locked(self._folder, timeout_s=0):
             (self._folder / "home.size").unlink(missing_ok=True)  # on a full disk, the next file needs its block
             write_atomically(self._folder / "home.cleared", str(time.time_ns()))
             self._home.rename(aside)
@@ -142,7 +143,7 @@ class CheckFolder:
             write_atomically(self._size_file, str(size(self.folder)))
 
     def clear(self, *, unused_s: float = 0) -> None:
-        with suppress(Busy, FileNotFoundError), locked(self.folder, timeout_s=0):
+        with suppress(LockBusy, FileNotFoundError), locked(self.folder, timeout_s=0):
             if time.time() - self.folder.stat().st_mtime >= unused_s:
                 for entry in list(self.folder.iterdir()):
                     delete(entry)

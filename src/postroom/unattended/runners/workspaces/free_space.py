@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from postroom.core.files import MIN_FREE_BYTES
-from postroom.git.files import delete
+from postroom.core.folders import delete
 from postroom.unattended.runners.workspaces import disk
 
 RESERVE_BYTES = 2**30

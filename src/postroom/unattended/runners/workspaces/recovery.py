@@ -2,8 +2,8 @@
 
 from contextlib import suppress
 
+from postroom.core.folders import delete
 from postroom.git.clone import Clone
-from postroom.git.files import delete
 from postroom.git.repository import GitError
 from postroom.unattended.runners.workspaces.state import WorkspaceState
 

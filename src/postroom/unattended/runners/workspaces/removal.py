@@ -6,8 +6,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from tempfile import mkdtemp
 
+from postroom.core.file_locks import locked
+from postroom.core.folders import delete
 from postroom.core.untrusted import UntrustedFolder
-from postroom.git.files import delete, locked
 from postroom.unattended.runners.workspaces.saving import Saved, Saver
 from postroom.unattended.runners.workspaces.state import WorkspaceState
 from postroom.unattended.runners.workspaces.warm import Leftover

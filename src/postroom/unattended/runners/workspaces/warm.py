@@ -7,9 +7,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from postroom.core.folders import delete
 from postroom.core.untrusted import UntrustedFolder
 from postroom.git.clone import Clone, ignore
-from postroom.git.files import delete
 from postroom.git.generated import Unstaged, is_environment
 from postroom.git.repository import GitError
 from postroom.git.snapshot import Snapshot

@@ -9,10 +9,11 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
+from postroom.core.file_locks import locked
+from postroom.core.folders import delete
 from postroom.git import generated, remotes
 from postroom.git.clone import Clone, Settings
 from postroom.git.copies import check_copy_paths
-from postroom.git.files import delete, locked
 from postroom.git.patches import DIFF_TIMEOUT_S, Diff, compare
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox import secret_files

@@ -4,8 +4,8 @@ import re
 from dataclasses import dataclass, field
 from typing import Any, get_type_hints
 
-from postroom.core.browser_steps import parse_steps
 from postroom.core.checks import parse_table
+from postroom.core.preview.browser_steps import parse_steps
 
 
 @dataclass(frozen=True, kw_only=True)
