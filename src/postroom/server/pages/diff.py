@@ -6,6 +6,9 @@ from itertools import groupby
 
 from postroom.core.redaction import Redactor
 from postroom.git.patches import MAX_SHOWN_BYTES, Diff
+from postroom.queue.todos.model import Todo
+from postroom.server.checker_routes import WorkReport
+from postroom.server.pages.view import View
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import Run
 
@@ -42,10 +45,19 @@ def read_changes(run: Run, redactor: Redactor | None = None) -> Changes:
         return Changes(error=str(error))
     if not diff:
         return Changes()
-    return parse_diff(diff._replace(patch=(redactor or Redactor([])).text(diff.patch)))
+    return _parse_diff(diff._replace(patch=(redactor or Redactor([])).text(diff.patch)))
 
 
-def parse_diff(diff: Diff) -> Changes:
+async def read_stored_report(view: View, todo: Todo) -> tuple[WorkReport | None, Changes]:
+    """Return the report of a todo's check, and its diff. That is redacted, and needs no clone on this machine."""
+    stored = await view.services.checks.read_report(todo)
+    if not stored:
+        return None, Changes()
+    report = WorkReport.model_validate_json(stored)
+    return report, _parse_diff(Diff(report.diff, report.is_diff_cut))
+
+
+def _parse_diff(diff: Diff) -> Changes:
     files = [_parse_file(patch) for patch in re.split(r"^diff --git ", diff.patch, flags=re.MULTILINE)[1:]]
     return Changes(files=files, truncated=diff.truncated)
 

@@ -11,13 +11,11 @@ from postroom.core.fields import Id
 from postroom.core.text import explain
 from postroom.core.work import Work
 from postroom.errors import Invalid, PostroomError
-from postroom.git.patches import Diff
 from postroom.queue.plans import plan_file
 from postroom.queue.plans.model import NewPlan, Plan, PlanFilter
 from postroom.queue.plans.result import PlanResult
-from postroom.server.checker_routes import WorkReport
 from postroom.server.pages import graph
-from postroom.server.pages.diff import Changes, parse_diff
+from postroom.server.pages.diff import Changes, read_stored_report
 from postroom.server.pages.view import HEADERS, Form, View, Visit, router
 
 Count = Annotated[int, Query(ge=0)]
@@ -96,14 +94,12 @@ async def act(view: Visit, id: Id, form: Form) -> Response:
 
 
 async def _read_diffs(view: View, plan: Plan) -> list[ResultDiff]:
-    """A stored diff is redacted, and needs no clone on the daemon's machine."""
     diffs = []
     for result in plan.results:
         todo = await view.services.todos.get(view.caller, result.step) if result.step else None
         if todo and todo.work:
-            stored = await view.services.checks.read_report(todo)
-            report = WorkReport.model_validate_json(stored) if stored else WorkReport(findings=[])
-            diffs.append(ResultDiff(result, todo.work, parse_diff(Diff(report.diff, report.is_diff_cut))))
+            _, changes = await read_stored_report(view, todo)
+            diffs.append(ResultDiff(result, todo.work, changes))
     return diffs
 
 

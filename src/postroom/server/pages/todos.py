@@ -12,12 +12,10 @@ from pydantic_core import from_json
 from postroom.checking.reporting.api import Summary
 from postroom.core.fields import MAX_NOTE, Id
 from postroom.errors import PostroomError
-from postroom.git.patches import Diff
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import QuestionNumber, Search
-from postroom.server.checker_routes import WorkReport
 from postroom.server.monitoring.model import Status
-from postroom.server.pages.diff import Changes, parse_diff
+from postroom.server.pages.diff import read_stored_report
 from postroom.server.pages.timeline import describe, draw_strip, fold
 from postroom.server.pages.view import HEADERS, Form, Visit, read_text, router
 from postroom.unattended.issues.model import FEEDBACK, REVIEW, WorkRequest
@@ -147,12 +145,11 @@ async def show_payload(view: Visit, id: Id) -> Response:
 
 async def _describe_work(view: Visit, todo: Todo) -> dict[str, Any]:
     """Return the report of a todo's check, its diff, and the warnings that the report does not show."""
-    stored = await view.services.checks.read_report(todo)
-    report = WorkReport.model_validate_json(stored) if stored else None
+    report, changes = await read_stored_report(view, todo)
     shown = [line.on_one_line for line in Summary(report.findings).lines] if report else []
     return {
         "report": report,
-        "changes": parse_diff(Diff(report.diff, report.is_diff_cut)) if report else Changes(),
+        "changes": changes,
         "other_warnings": [warning for warning in todo.work.warnings if warning not in shown] if todo.work else [],
     }
 
