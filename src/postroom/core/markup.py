@@ -3,7 +3,7 @@
 import re
 import unicodedata
 
-from postroom.core.text import clean, printable
+from postroom.core.text import clean, printable, truncate
 
 MAX_BODY = 60_000
 """GitHub refuses bodies over 65,536 characters."""
@@ -76,7 +76,7 @@ def _defuse_closing(text: str, issue: str = "") -> str:
 def inert_line(text: str, *, limit: int = 200) -> str:
     """Return a title that mentions nobody and closes nothing."""
     line = defuse(plain(" ".join(text.split())), "")
-    return line if len(line) <= limit else line[: limit - 1] + "…"
+    return truncate(line, limit)
 
 
 def escape_line(text: str, *, limit: int = 1000) -> str:
@@ -118,7 +118,7 @@ def code_block(text: str) -> str:
 def code_span(text: str, *, limit: int = 200) -> str:
     """Return untrusted text as code within a line."""
     line = _defuse_closing(_in_code(" " + plain(" ".join(text.split())))).strip()
-    line = line if len(line) <= limit else line[: limit - 1] + "…"
+    line = truncate(line, limit)
     ticks = max(re.findall("`+", line), default="")
     return f"`{ticks} {line} {ticks}`" if ticks else f"`{line}`"
 

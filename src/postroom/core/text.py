@@ -164,6 +164,11 @@ def plain(text: str) -> str:
     return printable(clean("\n".join(line.rstrip("\r").rpartition("\r")[2] for line in lines)))
 
 
+def truncate(text: str, max_length: int) -> str:
+    """Return a text that ends with … if it was longer than `max_length`."""
+    return text if len(text) <= max_length else f"{text[: max_length - 1]}…"
+
+
 def some_of(names: Sequence[str], *, limit: int = 5, total: int = 0) -> str:
     """Return "a, b and 3 more". Pass a `total` if there are more names than those given."""
     shown = names[:limit]

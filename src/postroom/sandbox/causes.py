@@ -2,7 +2,7 @@
 
 import re
 
-from postroom.sandbox.output_text import truncate
+from postroom.core.text import truncate
 
 MAX_CAUSE = 400
 MAX_LINE = 160

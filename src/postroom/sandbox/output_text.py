@@ -3,7 +3,7 @@
 import re
 import zlib
 
-from postroom.core.text import ESCAPE_CODE, clean, plain, printable
+from postroom.core.text import ESCAPE_CODE, clean, plain, printable, truncate
 
 MAX_NAME = 300
 MAX_MESSAGE = 2000
@@ -38,7 +38,3 @@ def message(reason: str, trace: str = "", *, innermost_last: bool = False) -> st
     if innermost_last and len(trace) > room:
         trace = "…\n" + trace[2 - room :].split("\n", 1)[-1]
     return f"{reason}\n{truncate(trace, room)}".strip()
-
-
-def truncate(text: str, max_length: int) -> str:
-    return text if len(text) <= max_length else f"{text[: max_length - 1]}…"

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from postroom.core.checklist import read_requirements
-from postroom.core.text import printable
+from postroom.core.text import printable, truncate
 
 MAX_CHARACTERS = 60_000
 MAX_TITLE = 72
@@ -19,11 +19,9 @@ def todo_for(text: str, runner: str, queues_by_runner: Mapping[str, Sequence[str
     is_shared = any(queue in queues for name, queues in queues_by_runner.items() if name != runner)
     heading = re.sub(r"^#+ ", "", text.splitlines()[0])
     title = printable(" ".join(heading.split())) or "A task"
-    if len(title) > MAX_TITLE:
-        title = f"{title[: MAX_TITLE - 1]}…"
     return {
         "queue": queue,
-        "title": title,
+        "title": truncate(title, MAX_TITLE),
         "payload": {"text": text},
         "assignee": runner if is_shared else None,
         "requirements": read_requirements(text),

@@ -5,8 +5,8 @@ from postroom.checking.evidence.tally import Tally
 from postroom.checking.execution.verifier import Verifier
 from postroom.checking.findings import Base
 from postroom.checking.model import CheckResult, Verification
+from postroom.core.text import truncate
 from postroom.sandbox.causes import find_cause
-from postroom.sandbox.output_text import truncate
 
 MAX_REASON = 500
 NOT_FOUND = 127

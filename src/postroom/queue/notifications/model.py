@@ -9,7 +9,7 @@ from pydantic import BaseModel
 
 from postroom.core.redaction import redact_message
 from postroom.core.settings import NotifyEvent
-from postroom.core.text import printable
+from postroom.core.text import printable, truncate
 
 MAX_LISTED = 10
 MAX_ESCAPED_BYTES = 3000
@@ -91,4 +91,4 @@ class NotifyResult:
 def excerpt(text: str, length: int) -> str:
     """Return untrusted text as one short, redacted line. A zero-width space keeps `@everyone` from being a mention."""
     line = printable(" ".join(redact_message(text).split()))
-    return (line if len(line) <= length else f"{line[: length - 1]}…").replace("@", "@\u200b")
+    return truncate(line, length).replace("@", "@\u200b")

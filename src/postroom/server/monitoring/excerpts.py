@@ -2,6 +2,8 @@
 
 from markdown_it import MarkdownIt
 
+from postroom.core.text import truncate
+
 MAX_LENGTH = 200
 MAX_PARSED = 2000
 """Markdown can be written so that it is slow to read."""
@@ -13,8 +15,8 @@ def excerpt_error(note: str) -> str:
     """Return an error's first line. If that only introduces the rest, as in a traceback, add the last one."""
     first, *others = note.strip().split("\n")
     if others and first.rstrip().endswith(":"):
-        return shorten(f"{first.rstrip()} … {others[-1].strip()}")
-    return shorten(first)
+        return truncate(f"{first.rstrip()} … {others[-1].strip()}", MAX_LENGTH)
+    return truncate(first, MAX_LENGTH)
 
 
 def excerpt_markdown(text: str) -> str:
@@ -31,8 +33,4 @@ def excerpt_markdown(text: str) -> str:
                 parts.append(child.content)
         if block := " ".join("".join(parts).split()):
             blocks.append(block)
-    return shorten(" · ".join(blocks))
-
-
-def shorten(line: str, length: int = MAX_LENGTH) -> str:
-    return line if len(line) <= length else f"{line[: length - 1]}…"
+    return truncate(" · ".join(blocks), MAX_LENGTH)

@@ -9,9 +9,9 @@ from postroom.core.auth.model import Caller
 from postroom.core.auth.service import ADMIN
 from postroom.core.db import Database
 from postroom.core.problem import Mention, Problem
-from postroom.core.text import some_of
+from postroom.core.text import some_of, truncate
 from postroom.core.work import Work
-from postroom.server.monitoring.excerpts import excerpt_markdown, shorten
+from postroom.server.monitoring.excerpts import excerpt_markdown
 from postroom.server.monitoring.model import QueueStatus
 from postroom.unattended.issues.ledger.service import Board
 from postroom.unattended.issues.pulls.store import OwnPulls
@@ -52,7 +52,7 @@ class PersonWaits:
     async def _find_issues(self, caller: Caller) -> list[Problem]:
         waits = []
         for issue, count, since in await self.board.list_waiting_for_people(caller):
-            name = f'{issue.name} "{shorten(issue.title, MAX_TITLE)}"'
+            name = f'{issue.name} "{truncate(issue.title, MAX_TITLE)}"'
             what = f"{some_of([name], total=count)} cannot start"
             fix = shlex.join(["postroom", "issues", "show", issue.name])
             waits.append(Problem("issue", issue.name, what, f"it waits for {issue.waits_for}", since, fix))

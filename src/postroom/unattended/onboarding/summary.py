@@ -9,7 +9,7 @@ from postroom.checking.recipes.api import Recipe, one_line
 from postroom.core.dialog import Rows
 from postroom.core.preview.settings import Preview
 from postroom.core.settings import Runner
-from postroom.core.text import some_of
+from postroom.core.text import some_of, truncate
 from postroom.programs import accounts
 from postroom.unattended.runners.configuration.permissions import describe_permissions
 
@@ -138,5 +138,4 @@ def _list_facts(result: PartResult) -> list[str]:
 
 def _shorten(command: str) -> str:
     """Return a command in one line of limited length. The settings have all of it."""
-    line = one_line(command)
-    return line if len(line) <= MAX_COMMAND else f"{line[: MAX_COMMAND - 1]}…"
+    return truncate(one_line(command), MAX_COMMAND)
