@@ -3,7 +3,7 @@
 import pytest
 
 from postroom.core.redaction import Redactor, find_in_command, redact_command
-from postroom.terminal.checker.secrecy import redact_fields
+from postroom.terminal.checker.redaction import redact_fields
 
 
 @pytest.mark.parametrize(

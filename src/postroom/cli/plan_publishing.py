@@ -13,7 +13,7 @@ from postroom.core.plans import PlanPull
 from postroom.core.text import printable, some_of
 from postroom.errors import Conflict
 from postroom.git.repository import Repository
-from postroom.terminal.checker.launch import require_repository
+from postroom.terminal.checker.launch.start import require_repository
 from postroom.terminal.publishing import publisher, revising
 from postroom.terminal.publishing.finished_plan import find_plan, read_plan
 from postroom.terminal.publishing.following import Follower

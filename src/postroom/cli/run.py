@@ -23,7 +23,7 @@ _BRANCH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
 
 def _forget(context: click.Context, _: click.Parameter, is_given: bool) -> None:
     if is_given and not context.resilient_parsing:
-        from postroom.terminal.checker import sandbox_consent  # slow to load
+        from postroom.terminal.checker.launch import sandbox_consent
 
         consent.forget()
         sandbox_consent.forget()

@@ -18,8 +18,8 @@ from postroom.core.console import say, warn
 from postroom.core.files import normalize_newlines
 from postroom.core.version import require_same_daemon
 from postroom.errors import Conflict, Invalid, NotFound, PostroomError, TooLarge
-from postroom.terminal.checker import without_tests
-from postroom.terminal.checker.launch import require_repository
+from postroom.terminal.checker.launch import without_tests
+from postroom.terminal.checker.launch.start import require_repository
 from postroom.terminal.launching import consent
 from postroom.terminal.launching.agent import find_setup_name, uses_local_daemon
 from postroom.terminal.team.ending import drop_old_notices

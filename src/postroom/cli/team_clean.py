@@ -13,7 +13,7 @@ from postroom.core.console import say, warn
 from postroom.core.text import printable
 from postroom.errors import PostroomError, Unavailable
 from postroom.git.repository import GitError, Repository
-from postroom.terminal.checker.bases import HANDED_OVER
+from postroom.terminal.checker.git_state.bases import HANDED_OVER
 from postroom.terminal.launching.agent import uses_local_daemon
 from postroom.terminal.launching.consent import CONSENT_FILE
 from postroom.terminal.team.cleaning.removal import CleanReport, clean_clone, free_space, is_full

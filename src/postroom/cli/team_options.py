@@ -17,8 +17,8 @@ from postroom.git.repository import Repository
 from postroom.known_programs import KNOWN_PROGRAMS
 from postroom.provisioning.templates import parse_templates
 from postroom.sandbox.allowances import Allowances
-from postroom.terminal.checker.forecast import find_problem
-from postroom.terminal.checker.sandbox_consent import choose_sandbox
+from postroom.terminal.checker.launch.preflight import find_problem
+from postroom.terminal.checker.launch.sandbox_consent import choose_sandbox
 from postroom.terminal.launching.confining import plan_launch
 from postroom.terminal.team.record import TeamOptions
 from postroom.terminal.team.registration import NAMES

@@ -13,7 +13,7 @@ import psutil
 
 from patience import PATIENCE_S
 from postroom.sandbox import bubblewrap
-from postroom.terminal.checker.launch import MEMBER_VARIABLE
+from postroom.terminal.checker.launch.start import MEMBER_VARIABLE
 from processes import wait_until
 from unattended.runners.repositories import sh
 

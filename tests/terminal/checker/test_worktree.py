@@ -10,7 +10,7 @@ from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
 from postroom.git.submodule_mismatches import find_mismatches
 from postroom.git.uncommitted import commit_work
-from postroom.terminal.checker.launch import require_repository
+from postroom.terminal.checker.launch.start import require_repository
 from postroom.terminal.worktrees import worktree as worktree_module
 from postroom.terminal.worktrees.worktree import provide_worktree
 from requirements import require

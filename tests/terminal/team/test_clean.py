@@ -18,7 +18,7 @@ from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
 from postroom.provisioning import ports
 from postroom.provisioning.templates import Templates
-from postroom.terminal.checker.claims import Claim, ClaimLog
+from postroom.terminal.checker.git_state.claim_log import Claim, ClaimLog
 from postroom.terminal.team.cleaning import removal, survey, usage
 from postroom.terminal.team.cleaning.removal import clean_clone, free_space
 from postroom.terminal.team.cleaning.survey import UNMERGED, survey_clone

@@ -8,7 +8,7 @@ from postroom.git.repository import Repository
 from postroom.provisioning.databases.addresses import Server
 from postroom.provisioning.databases.copies import Entry, Ledger
 from postroom.provisioning.templates import choose_name
-from postroom.terminal.checker.claims import Claim, ClaimLog
+from postroom.terminal.checker.git_state.claim_log import Claim, ClaimLog
 from postroom.terminal.team import moving
 from postroom.terminal.team.record import TeamOptions, create_team, find_team
 from postroom.terminal.worktrees.worktree import provide_worktree

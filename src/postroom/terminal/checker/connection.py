@@ -16,8 +16,8 @@ from postroom.core.version import call_internal
 from postroom.errors import NotFound, Unavailable
 from postroom.git.repository import Repository
 from postroom.provisioning.settings import read_secret_files
-from postroom.terminal.checker.launch import Launch
-from postroom.terminal.checker.secrecy import redact_fields
+from postroom.terminal.checker.launch.start import Launch
+from postroom.terminal.checker.redaction import redact_fields
 
 _DUTIES = TypeAdapter(Duties)
 

@@ -27,15 +27,15 @@ from postroom.provisioning.confinement import Confinement
 from postroom.provisioning.templates import Templates
 from postroom.sandbox.child_process import read_request
 from postroom.sandbox.config import SandboxConfig
-from postroom.terminal.checker.answers import Answers
 from postroom.terminal.checker.connection import Connection, is_daemon_away
-from postroom.terminal.checker.folder import AgentFolder
-from postroom.terminal.checker.jobs import Jobs
-from postroom.terminal.checker.launch import Launch
-from postroom.terminal.checker.running import CheckRunner
-from postroom.terminal.checker.secrecy import RedactingFormatter
-from postroom.terminal.checker.start_check import StartCheck
-from postroom.terminal.checker.turns import TurnChecks
+from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.execution.runner import CheckRunner
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.handlers.completion import Answers
+from postroom.terminal.checker.handlers.starting_commit import StartCheck
+from postroom.terminal.checker.handlers.turn import TurnChecks
+from postroom.terminal.checker.launch.start import Launch
+from postroom.terminal.checker.redaction import RedactingFormatter
 
 POLL_S = 20
 PAUSE_S = 0.5

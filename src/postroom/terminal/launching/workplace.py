@@ -24,12 +24,18 @@ from postroom.provisioning.sharing import CANNOT_SEE, find_shared
 from postroom.provisioning.templates import Templates, choose_name, parse_templates
 from postroom.sandbox.allowances import Allowances
 from postroom.sandbox.needs import Needs
-from postroom.terminal.checker import without_tests
-from postroom.terminal.checker.forecast import find_problem
-from postroom.terminal.checker.launch import MEMBER_VARIABLE, CheckOptions, Launch, require_repository, start_checker
+from postroom.terminal.checker.execution.command_record import TrackRecord
+from postroom.terminal.checker.launch import without_tests
+from postroom.terminal.checker.launch.preflight import find_problem
+from postroom.terminal.checker.launch.sandbox_consent import choose_sandbox
+from postroom.terminal.checker.launch.start import (
+    MEMBER_VARIABLE,
+    CheckOptions,
+    Launch,
+    require_repository,
+    start_checker,
+)
 from postroom.terminal.checker.neighbours import warn_of_neighbours
-from postroom.terminal.checker.sandbox_consent import choose_sandbox
-from postroom.terminal.checker.track_record import TrackRecord
 from postroom.terminal.launching.confining import plan_launch
 
 if TYPE_CHECKING:

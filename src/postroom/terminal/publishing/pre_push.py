@@ -17,8 +17,8 @@ from postroom.git.borrowing import borrow
 from postroom.git.repository import Repository
 from postroom.provisioning.confinement import Surroundings
 from postroom.provisioning.templates import parse_templates
-from postroom.terminal.checker.launch import FIRST_RUN_LIMIT_S
-from postroom.terminal.checker.sandbox_consent import choose_sandbox
+from postroom.terminal.checker.launch.sandbox_consent import choose_sandbox
+from postroom.terminal.checker.launch.start import FIRST_RUN_LIMIT_S
 from postroom.terminal.launching.confining import plan_launch
 
 HOOK = "pre-push"

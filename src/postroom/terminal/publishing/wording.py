@@ -13,7 +13,7 @@ from postroom.core.requirement_results import RequirementResult, list_warnings
 from postroom.core.text import some_of
 from postroom.core.work import select_fields
 from postroom.forges.description import sign_evidence
-from postroom.terminal.checker.secrecy import redact_fields
+from postroom.terminal.checker.redaction import redact_fields
 from postroom.terminal.publishing.finished_plan import FinishedPlan
 
 MAX_TASK = 8000

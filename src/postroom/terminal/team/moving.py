@@ -16,7 +16,7 @@ from postroom.provisioning.installed import list_ignored
 from postroom.provisioning.ports import release_ports
 from postroom.provisioning.relocation import Relocation
 from postroom.provisioning.templates import choose_name
-from postroom.terminal.checker.claims import ClaimLog
+from postroom.terminal.checker.git_state.claim_log import ClaimLog
 from postroom.terminal.team.record import Team, find_team, lock_team
 from postroom.terminal.worktrees.provenance import WorktreeRecord, read_records
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import psutil
 
 from postroom.core.process import Process, find_process, lineage, read_directory, read_environment, read_process
-from postroom.terminal.checker.launch import CHECKER_MODULE
+from postroom.terminal.checker.launch.start import CHECKER_MODULE
 from postroom.terminal.team.record import Team
 from postroom.terminal.team.stop import end_programs, find_worktrees
 

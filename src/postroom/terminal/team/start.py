@@ -9,7 +9,7 @@ from pathlib import Path
 from postroom.core.console import say, warn
 from postroom.core.process import find_process, read_process
 from postroom.git.repository import Repository
-from postroom.terminal.checker.launch import MEMBER_VARIABLE
+from postroom.terminal.checker.launch.start import MEMBER_VARIABLE
 from postroom.terminal.team import briefing
 from postroom.terminal.team.conversations import find_resume_command
 from postroom.terminal.team.launching import PANE_MODULE, PaneLaunch, launch_panes

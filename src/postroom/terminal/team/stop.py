@@ -12,7 +12,7 @@ from postroom.core.console import warn
 from postroom.core.process import find_process, read_directory, read_process
 from postroom.errors import TooSlow
 from postroom.git.repository import Repository
-from postroom.terminal.checker.launch import CHECKER_MODULE
+from postroom.terminal.checker.launch.start import CHECKER_MODULE
 from postroom.terminal.team.record import Team
 from postroom.terminal.team.window import Window
 from postroom.terminal.worktrees.worktree import find_worktree

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from postroom.git.repository import Git, Repository
 from postroom.provisioning.templates import choose_name
-from postroom.terminal.checker.bases import DefaultBranch
+from postroom.terminal.checker.git_state.bases import DefaultBranch
 from postroom.terminal.worktrees.provenance import AGENT_FILE, WorktreeRecord, read_records
 from postroom.terminal.worktrees.worktree import BRANCH_PREFIX, is_abandoned, list_worktrees
 

@@ -16,7 +16,7 @@ from postroom.provisioning.databases.addresses import find_addresses
 from postroom.provisioning.databases.copies import Ledger, open_session
 from postroom.provisioning.ports import release_ports
 from postroom.provisioning.settings import list_settings
-from postroom.terminal.checker.claims import ClaimLog
+from postroom.terminal.checker.git_state.claim_log import ClaimLog
 from postroom.terminal.team.cleaning.inventory import AgentPlace
 from postroom.terminal.team.cleaning.survey import REMOVED_COMMITS, Leftover, Survey, read_removed_commits, survey_clone
 from postroom.terminal.team.record import lock_team

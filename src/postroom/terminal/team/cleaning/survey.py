@@ -12,8 +12,8 @@ from urllib.parse import unquote
 from postroom.checking.local_copy.api import list_local_folders
 from postroom.git.repository import Repository
 from postroom.provisioning.databases.copies import Ledger
-from postroom.terminal.checker.bases import BASES, HANDED_OVER, KEPT, ref_of
-from postroom.terminal.checker.claims import ClaimLog
+from postroom.terminal.checker.git_state.bases import BASES, HANDED_OVER, KEPT, ref_of
+from postroom.terminal.checker.git_state.claim_log import ClaimLog
 from postroom.terminal.team.cleaning.inventory import AgentPlace, list_places
 from postroom.terminal.team.cleaning.merged import MergedWork, read_remote_tips
 from postroom.terminal.team.cleaning.unsaved import find_unsaved

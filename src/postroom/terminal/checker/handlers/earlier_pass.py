@@ -11,8 +11,8 @@ from postroom.core.check_requests import CheckRequest
 from postroom.core.work import Work, select_fields
 from postroom.git.repository import Repository
 from postroom.terminal.checker.connection import Connection
-from postroom.terminal.checker.running import Result
-from postroom.terminal.checker.submission import Submission
+from postroom.terminal.checker.execution.runner import Result
+from postroom.terminal.checker.git_state.submission import Submission
 
 MAX_KEPT_TESTS = 20_000
 """A larger catalog could exceed the limit of a request."""

@@ -7,8 +7,8 @@ from postroom.checking.outcome import Cause, Outcome
 from postroom.checking.reporting.api import IS_DATA, advise, list_lines, render_text
 from postroom.checking.steps.api import Completion, Judgement, list_failures, list_untold, summarize_losses
 from postroom.sandbox.causes import cut_middle
-from postroom.terminal.checker.running import Result
-from postroom.terminal.checker.submission import Submission
+from postroom.terminal.checker.execution.runner import Result
+from postroom.terminal.checker.git_state.submission import Submission
 
 MAX_FAILURE_LINES = 30
 MAX_FAILURE_CHARACTERS = 3000

@@ -5,10 +5,10 @@ from collections.abc import Callable
 from postroom.checking.outcome import Outcome
 from postroom.core.check_requests import Duties, Start
 from postroom.terminal.checker.connection import Connection
-from postroom.terminal.checker.folder import AgentFolder
-from postroom.terminal.checker.jobs import Jobs
-from postroom.terminal.checker.replies import describe_failure
-from postroom.terminal.checker.submission import Submission
+from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.git_state.submission import Submission
+from postroom.terminal.checker.handlers.replies import describe_failure
 
 
 class TurnChecks:

@@ -12,11 +12,11 @@ import pytest
 from postroom.cli import hook
 from postroom.core.check_requests import Duties
 from postroom.sandbox.config import SandboxConfig
-from postroom.terminal.checker.folder import AgentFolder
-from postroom.terminal.checker.jobs import Jobs
-from postroom.terminal.checker.launch import Launch
-from postroom.terminal.checker.running import CheckRunner
-from postroom.terminal.checker.turns import TurnChecks
+from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.execution.runner import CheckRunner
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.handlers.turn import TurnChecks
+from postroom.terminal.checker.launch.start import Launch
 from processes import wait_until
 from terminal.checker.support import BREAK, CHECK, feature
 from unattended.runners.repositories import sh

@@ -8,8 +8,8 @@ from postroom.core.check_requests import CheckProgress
 from postroom.errors import PostroomError
 from postroom.sandbox.cleanup import GRACE_S
 from postroom.sandbox.model import Interrupted
-from postroom.terminal.checker.running import CheckRunner, Result
-from postroom.terminal.checker.submission import Submission
+from postroom.terminal.checker.execution.runner import CheckRunner, Result
+from postroom.terminal.checker.git_state.submission import Submission
 
 logger = logging.getLogger(__name__)
 

@@ -12,12 +12,12 @@ from postroom.checking.steps.verdict import Completion, judge_step
 from postroom.core.work import Work
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.model import Interrupted
-from postroom.terminal.checker import running
-from postroom.terminal.checker.folder import AgentFolder
-from postroom.terminal.checker.launch import Launch
+from postroom.terminal.checker.execution import runner as running
+from postroom.terminal.checker.execution.runner import CheckRunner
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.handlers.replies import add_reply
+from postroom.terminal.checker.launch.start import Launch
 from postroom.terminal.checker.pauses import pause_repeatedly
-from postroom.terminal.checker.replies import add_reply
-from postroom.terminal.checker.running import CheckRunner
 from processes import free_port
 from terminal.checker.support import BREAK, CHECK, feature
 from unattended.runners.repositories import sh

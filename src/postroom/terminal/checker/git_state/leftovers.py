@@ -11,8 +11,8 @@ from postroom.git.inclusion import has_changes_of, list_kept_files
 from postroom.git.listings import Listings
 from postroom.git.merging import join_commits
 from postroom.git.repository import DOMAIN, Repository
-from postroom.terminal.checker.bases import DefaultBranch, find_forks
-from postroom.terminal.checker.claims import Claim
+from postroom.terminal.checker.git_state.bases import DefaultBranch, find_forks
+from postroom.terminal.checker.git_state.claim_log import Claim
 
 _STASHED_ON = re.compile(r"(?:WIP on|On) ([^:]*):")
 

@@ -9,14 +9,14 @@ from postroom.core.files import warn_on_error
 from postroom.core.redaction import Redactor
 from postroom.core.text import printable
 from postroom.provisioning.refusals import NEEDS_DOCKER
-from postroom.terminal.checker import sandbox_consent
 from postroom.terminal.checker.connection import Connection
-from postroom.terminal.checker.folder import AgentFolder
-from postroom.terminal.checker.jobs import Jobs
-from postroom.terminal.checker.known import has_verdict_on
-from postroom.terminal.checker.launch import Launch
-from postroom.terminal.checker.running import Result
-from postroom.terminal.checker.submission import Submission
+from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.execution.past_verdicts import has_verdict_on
+from postroom.terminal.checker.execution.runner import Result
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.git_state.submission import Submission
+from postroom.terminal.checker.launch import sandbox_consent
+from postroom.terminal.checker.launch.start import Launch
 
 FIRST_PAUSE_S = 2.0
 LONGEST_PAUSE_S = 60.0

@@ -4,7 +4,7 @@ import pytest
 
 from postroom.core.check_requests import CheckRequest, Handover
 from postroom.core.work import Work
-from postroom.terminal.checker.folder import AgentFolder
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
 from terminal.checker.support import feature
 from unattended.runners.repositories import sh
 

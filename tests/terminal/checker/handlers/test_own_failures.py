@@ -12,8 +12,8 @@ from postroom.cli.main import execute
 from postroom.core.check_requests import CheckRequest
 from postroom.errors import Unavailable
 from postroom.git.repository import GitError
-from postroom.terminal.checker.answers import Answers
-from postroom.terminal.checker.folder import AgentFolder
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.handlers.completion import Answers
 
 REQUEST = CheckRequest(id="chk_1", kind="completion", agent="ann", todo_id="td_1", title="X", directory=None)
 

@@ -7,8 +7,8 @@ from postroom.core.check_requests import CheckRequest, Start
 from postroom.core.work import command_to_merge
 from postroom.git.inclusion import has_changes_of
 from postroom.git.repository import Repository
-from postroom.terminal.checker.bases import DefaultBranch
-from postroom.terminal.checker.dependencies import describe_installs
+from postroom.terminal.checker.git_state.bases import DefaultBranch
+from postroom.terminal.checker.git_state.dependencies import describe_installs
 from postroom.terminal.worktrees.worktree import BRANCH_PREFIX
 
 

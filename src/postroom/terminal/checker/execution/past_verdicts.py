@@ -7,7 +7,7 @@ from postroom.checking.findings import MAX_NAME, MAX_PATHS
 from postroom.checking.recipes.api import Project, Recipe
 from postroom.core.check_requests import KnownCheck
 from postroom.git.repository import Repository
-from postroom.terminal.checker.launch import Launch
+from postroom.terminal.checker.launch.start import Launch
 
 
 def describe_check(launch: Launch, git: Repository, commit: str) -> KnownCheck:

@@ -12,12 +12,12 @@ from postroom.git.listings import Listings
 from postroom.git.repository import GitError, Repository
 from postroom.provisioning.databases.copies import CheckDatabases, Ledger
 from postroom.provisioning.templates import choose_name
-from postroom.terminal.checker.claims import Claim
 from postroom.terminal.checker.connection import Connection
-from postroom.terminal.checker.dependencies import describe_installs
-from postroom.terminal.checker.folder import AgentFolder
-from postroom.terminal.checker.launch import Launch
-from postroom.terminal.checker.moving import PlanWorktree
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.git_state.claim_log import Claim
+from postroom.terminal.checker.git_state.dependencies import describe_installs
+from postroom.terminal.checker.git_state.plan_worktree import PlanWorktree
+from postroom.terminal.checker.launch.start import Launch
 from postroom.terminal.worktrees.plan_start import choose_start
 
 logger = logging.getLogger(__name__)

@@ -19,19 +19,19 @@ from postroom.git.repository import Repository
 from postroom.git.uncommitted import UnresolvedConflicts
 from postroom.provisioning.installed import list_ignored
 from postroom.provisioning.settings import read_secret_files
-from postroom.terminal.checker.claims import Claim, ClaimLog
 from postroom.terminal.checker.connection import Connection, is_daemon_away
-from postroom.terminal.checker.folder import AgentFolder
-from postroom.terminal.checker.jobs import Jobs, describe_error
-from postroom.terminal.checker.known import describe_check
-from postroom.terminal.checker.launch import Launch
-from postroom.terminal.checker.leftovers import inspect_start
-from postroom.terminal.checker.membership import Membership
+from postroom.terminal.checker.execution.background import Jobs, describe_error
+from postroom.terminal.checker.execution.past_verdicts import describe_check
+from postroom.terminal.checker.git_state.agent_folder import AgentFolder
+from postroom.terminal.checker.git_state.claim_log import Claim, ClaimLog
+from postroom.terminal.checker.git_state.leftovers import inspect_start
+from postroom.terminal.checker.git_state.missing_commits import add_what_is_missing
+from postroom.terminal.checker.git_state.submission import Submission
+from postroom.terminal.checker.handlers.earlier_pass import find_earlier_pass, keep_catalog
+from postroom.terminal.checker.handlers.membership import Membership
+from postroom.terminal.checker.handlers.replies import add_reply, send_back_for_merge
+from postroom.terminal.checker.launch.start import Launch
 from postroom.terminal.checker.neighbours import warn_of_neighbours
-from postroom.terminal.checker.outdated import add_what_is_missing
-from postroom.terminal.checker.replies import add_reply, send_back_for_merge
-from postroom.terminal.checker.reuse import find_earlier_pass, keep_catalog
-from postroom.terminal.checker.submission import Submission
 
 _EDITED = "The files were edited during the check. Those edits are neither checked nor handed over"
 _OUT_OF_DATE = "This report is out of date: it is about {revision}, and your files have changed since.\n"

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from postroom.git.repository import Repository
-from postroom.terminal.checker.forecast import find_problem
+from postroom.terminal.checker.launch.preflight import find_problem
 
 SCRIPTS = {"test": "npm run unit", "unit": "mocha --watch", "once": "mocha", "jest": "jest --watchAll"}
 WATCHES = "with --watch, the tests run in watch mode and never end"

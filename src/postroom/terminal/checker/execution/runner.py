@@ -24,11 +24,11 @@ from postroom.provisioning.sharing import is_kept_apart
 from postroom.sandbox.causes import find_cause
 from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.model import CommandResult
-from postroom.terminal.checker import without_tests
-from postroom.terminal.checker.launch import Launch
+from postroom.terminal.checker.execution.command_record import TrackRecord
+from postroom.terminal.checker.git_state.submission import Submission
+from postroom.terminal.checker.launch import without_tests
+from postroom.terminal.checker.launch.start import Launch
 from postroom.terminal.checker.pauses import PAUSES_S, pause_repeatedly
-from postroom.terminal.checker.submission import Submission
-from postroom.terminal.checker.track_record import TrackRecord
 
 REUSE_S = 600
 """How long a result serves for the same files and packages. The tests may also depend on services."""
