@@ -5,7 +5,7 @@ import pytest
 from postroom.git import limits
 from postroom.git.repository import Repository
 from postroom.git.uncommitted import commit_work
-from postroom.terminal.checker.redaction import commit_without_secrets
+from postroom.terminal.checker.git_state.committing import commit_without_secrets
 from unattended.runners.made_up_secrets import TOKEN
 from unattended.runners.repositories import make_repository, sh
 

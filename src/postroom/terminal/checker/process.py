@@ -5,33 +5,26 @@ once the last completion has its verdict.
 """
 
 import logging
-import os
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
-from itertools import pairwise
 from logging.handlers import RotatingFileHandler
-from pathlib import Path
 
-import psutil
-
-from postroom.core.check_requests import Duties
-from postroom.core.files import warn_on_error
-from postroom.core.process import find_process, inspection_errors, read_directory
-from postroom.core.repository import find_root
+from postroom.core.check_requests import CheckRequest, Duties
+from postroom.core.process import find_process
 from postroom.errors import PostroomError, Unavailable
-from postroom.git.repository import Repository
 from postroom.provisioning.confinement import Confinement
 from postroom.provisioning.templates import Templates
 from postroom.sandbox.child_process import read_request
 from postroom.sandbox.config import SandboxConfig
 from postroom.terminal.checker.connection import Connection, is_daemon_away
-from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.execution.background import BackgroundChecks
 from postroom.terminal.checker.execution.runner import CheckRunner
-from postroom.terminal.checker.git_state.agent_folder import AgentFolder
-from postroom.terminal.checker.handlers.completion import Answers
+from postroom.terminal.checker.git_state.folder_finder import FolderFinder
+from postroom.terminal.checker.handlers.claim import ClaimHandler
+from postroom.terminal.checker.handlers.completion import CompletionHandler
 from postroom.terminal.checker.handlers.starting_commit import StartCheck
 from postroom.terminal.checker.handlers.turn import TurnChecks
 from postroom.terminal.checker.launch.start import Launch
@@ -47,25 +40,26 @@ logger = logging.getLogger(__name__)
 
 
 class Checker:
-    """One thread waits for the daemon's duties, and the main one acts on the latest."""
+    """The main loop. One thread waits for the daemon's duties, and the main one acts on the latest."""
 
     def __init__(self, launch: Launch) -> None:
         self._launch = launch
-        self._home = Repository(launch.root)
         self._connection = Connection(launch)
         self._changed = threading.Event()
         self._duties = Duties(version="", requests=[], turn=0, is_in_turn=False, holds_todo=False)
         self._reached_at = time.monotonic()
-        self._has_program_moved = False
+        self._answered: set[str] = set()
+        """The requests that the daemon still shows, although they have been answered."""
 
+        connection = self._connection
         runner = CheckRunner(launch)
-        self._jobs = Jobs(runner, on_end=self._changed.set)
-        self._answers = Answers(launch, self._connection, self._jobs, find_folder=self._find_folder)
-        self._turns = None
-        if launch.checks_turns:
-            self._turns = TurnChecks(self._connection, self._jobs, find_folder=self._find_folder)
+        find_folder = FolderFinder(launch).find
+        self._checks = BackgroundChecks(runner, on_end=self._changed.set)
+        self._claims = ClaimHandler(launch, connection, find_folder=find_folder)
+        self._completions = CompletionHandler(launch, connection, self._checks, find_folder=find_folder)
+        self._turns = TurnChecks(connection, self._checks, find_folder=find_folder) if launch.checks_turns else None
         self._start = StartCheck(
-            launch, self._connection, self._jobs, self._find_folder(launch.root), must_learn=runner.must_learn_hosts()
+            launch, connection, self._checks, find_folder(launch.root), must_learn=runner.must_learn_hosts()
         )
 
     def run(self) -> None:
@@ -78,7 +72,7 @@ class Checker:
                 with suppress(Unavailable):  # each step is repeated until the daemon has its result
                     self._follow(self._duties)
         finally:
-            self._jobs.close()
+            self._checks.close()
         with suppress(PostroomError):  # the daemon also notices that this process has ended
             self._connection.unregister()
 
@@ -106,13 +100,27 @@ class Checker:
         return any(request.kind == "completion" for request in duties.requests)
 
     def _follow(self, duties: Duties) -> None:
-        self._answers.follow(duties.requests)
-        wanted = list(self._answers.submissions.values())
+        """Take the next step for each duty, and end the checks whose results nobody wants any more."""
+        self._answer(duties.requests)
+        wanted = list(self._completions.submissions.values())
         if self._turns:
             self._follow_aside(self._turns, partial(self._turns.follow, duties))
         self._follow_aside(self._start, self._start.follow)
         wanted += [aside.submission for aside in (self._turns, self._start) if aside and aside.submission]
-        self._jobs.keep_only(wanted)
+        self._checks.keep_only(wanted)
+
+    def _answer(self, requests: Sequence[CheckRequest]) -> None:
+        ids = {request.id for request in requests}
+        self._answered &= ids
+        self._completions.keep_only(ids)
+        for request in requests:
+            if request.id in self._answered:
+                continue
+            if request.kind == "start":
+                self._claims.record_start(request)
+                self._answered.add(request.id)
+            elif self._completions.try_to_answer(request):
+                self._answered.add(request.id)
 
     def _follow_aside(self, aside: TurnChecks | StartCheck, follow: Callable[[], None]) -> None:
         try:
@@ -122,39 +130,6 @@ class Checker:
                 raise
             logger.exception("a turn or the starting commit is not checked")
             aside.submission = None
-
-    def _find_folder(self, directory: str | None = None) -> AgentFolder:
-        """Return the worktree from which the agent has called, or in which it works. No other clone counts."""
-        secrets = self._launch.templates.secrets
-        for candidate in (directory, self._find_program_directory()):
-            if candidate and os.path.isabs(candidate):
-                root = find_root(Path(candidate).resolve())  # outside any checkout it is "/", which has no name
-                with warn_on_error(__name__, f"git cannot read {root}, so it does not count as a worktree"):
-                    if root == self._home.folder or (root.name and Repository(root).git_dir == self._home.git_dir):
-                        return AgentFolder(root, secrets)
-        return AgentFolder(self._home.folder, secrets)
-
-    def _find_program_directory(self) -> str | None:
-        """Claude Code enters a worktree itself. Codex stays where it is, and starts its servers there."""
-        program = find_process(self._launch.program)
-        directory = read_directory(program.pid) if program else None
-        if program is None or directory is None:
-            return None
-        if find_root(Path(directory)) != self._home.folder:
-            self._has_program_moved = True
-        if self._has_program_moved:
-            return directory
-        return _find_server_directory(program.pid) or directory
-
-
-def _find_server_directory(pid: int) -> str | None:
-    """Return where a program has started `postroom mcp`."""
-    with suppress(*inspection_errors()):  # the program or a child has ended, or is another user's
-        for child in psutil.Process(pid).children(recursive=True):
-            with suppress(*inspection_errors()):
-                if ("postroom", "mcp") in pairwise(map(os.path.basename, child.cmdline())):
-                    return child.cwd()
-    return None
 
 
 if __name__ == "__main__":

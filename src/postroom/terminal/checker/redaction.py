@@ -1,16 +1,10 @@
-"""Keep the user's secrets out of what a checker sends, logs and commits."""
+"""Keep the user's secrets out of what a checker sends and logs."""
 
 import logging
 from collections.abc import Mapping
-from functools import partial
 from typing import Any
 
-from postroom.checking.leaks import Search
 from postroom.core.redaction import Redactor
-from postroom.git.repository import Repository
-from postroom.git.uncommitted import Uncommitted, commit_work
-from postroom.provisioning.settings import read_secret_files
-from postroom.sandbox.environment import Secrets
 
 _IDENTIFIERS = {
     "agent",
@@ -60,16 +54,3 @@ class RedactingFormatter(logging.Formatter):
 
     def format(self, record: logging.LogRecord) -> str:
         return self._redactor.text(super().format(record))
-
-
-def commit_without_secrets(
-    git: Repository, *, head: str, base: str, secrets: dict[str, str] | None = None
-) -> Uncommitted:
-    """Commit a folder's uncommitted work, except for the files that a runner would not publish."""
-    find_blobs = partial(_find_secret_blobs, git, secrets or {})
-    return commit_work(git, head=head, base=base, private=(), find_secret_blobs=find_blobs)
-
-
-def _find_secret_blobs(git: Repository, secrets: dict[str, str], commit: str, parents: list[str]) -> set[str]:
-    search = Search(secrets=secrets | Secrets().environment({}).secrets | read_secret_files(git))
-    return {leak.object_id for leak in search.find(git, commit, published=parents)}

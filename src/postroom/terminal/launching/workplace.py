@@ -24,9 +24,9 @@ from postroom.provisioning.sharing import CANNOT_SEE, find_shared
 from postroom.provisioning.templates import Templates, choose_name, parse_templates
 from postroom.sandbox.allowances import Allowances
 from postroom.sandbox.needs import Needs
-from postroom.terminal.checker.execution.command_record import TrackRecord
+from postroom.terminal.checker.execution.command_record import CommandRecord
 from postroom.terminal.checker.launch import without_tests
-from postroom.terminal.checker.launch.preflight import find_problem
+from postroom.terminal.checker.launch.preflight import find_problem, warn_of_neighbours
 from postroom.terminal.checker.launch.sandbox_consent import choose_sandbox
 from postroom.terminal.checker.launch.start import (
     MEMBER_VARIABLE,
@@ -35,7 +35,6 @@ from postroom.terminal.checker.launch.start import (
     require_repository,
     start_checker,
 )
-from postroom.terminal.checker.neighbours import warn_of_neighbours
 from postroom.terminal.launching.confining import plan_launch
 
 if TYPE_CHECKING:
@@ -217,7 +216,7 @@ class Workplace:
 def _describe_rights(launch: Launch) -> str:
     if not launch.confinement.is_sandboxed:
         return "which runs its code with your rights, unasked"
-    record = TrackRecord(
+    record = CommandRecord(
         Path(launch.sandbox.data), Path(launch.root), subfolder=launch.subfolder, command=launch.command
     )
     if allowed := [*launch.confinement.allow, *record.read_hosts()]:

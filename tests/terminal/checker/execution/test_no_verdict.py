@@ -12,12 +12,11 @@ from postroom.checking.steps.verdict import Completion, judge_step
 from postroom.core.work import Work
 from postroom.sandbox.config import SandboxConfig
 from postroom.sandbox.model import Interrupted
-from postroom.terminal.checker.execution import runner as running
-from postroom.terminal.checker.execution.runner import CheckRunner
+from postroom.terminal.checker.execution import runner
+from postroom.terminal.checker.execution.runner import CheckRunner, pause_repeatedly
 from postroom.terminal.checker.git_state.agent_folder import AgentFolder
 from postroom.terminal.checker.handlers.replies import add_reply
 from postroom.terminal.checker.launch.start import Launch
-from postroom.terminal.checker.pauses import pause_repeatedly
 from processes import free_port
 from terminal.checker.support import BREAK, CHECK, feature
 from unattended.runners.repositories import sh
@@ -72,7 +71,7 @@ def checks(shop, data, monkeypatch):
     monkeypatch.setenv("VIRTUAL_ENV", f"{shop}/.venv")
     monkeypatch.setenv("PATH", f"{shop}/.venv/bin", prepend=":")
     checks = Checks(shop, data)
-    monkeypatch.setattr(running, "pause_repeatedly", checks.pause)
+    monkeypatch.setattr(runner, "pause_repeatedly", checks.pause)
     return checks
 
 
@@ -192,7 +191,7 @@ def test_slow_runs_use_up_the_time_for_pauses(monkeypatch):
     clock = Mock(now=0)
     clock.monotonic = lambda: clock.now
     clock.sleep = lambda seconds: setattr(clock, "now", clock.now + 1)
-    monkeypatch.setattr("postroom.terminal.checker.pauses.time", clock)
+    monkeypatch.setattr("postroom.terminal.checker.execution.runner.time", clock)
     starts = []
     for _ in pause_repeatedly([2, 4, 8, 16, 30], while_waiting=lambda: None):
         starts.append(clock.now)

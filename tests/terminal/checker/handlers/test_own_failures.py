@@ -13,7 +13,8 @@ from postroom.core.check_requests import CheckRequest
 from postroom.errors import Unavailable
 from postroom.git.repository import GitError
 from postroom.terminal.checker.git_state.agent_folder import AgentFolder
-from postroom.terminal.checker.handlers.completion import Answers
+from postroom.terminal.checker.handlers.claim import ClaimHandler
+from postroom.terminal.checker.handlers.completion import CompletionHandler
 
 REQUEST = CheckRequest(id="chk_1", kind="completion", agent="ann", todo_id="td_1", title="X", directory=None)
 
@@ -21,7 +22,7 @@ REQUEST = CheckRequest(id="chk_1", kind="completion", agent="ann", todo_id="td_1
 def answer_with(error):
     connection = Mock()
     launch = Mock(secrets={}, shown_command="pytest")
-    Answers(launch, connection, Mock(), find_folder=Mock(side_effect=error)).follow([REQUEST])
+    CompletionHandler(launch, connection, Mock(), find_folder=Mock(side_effect=error)).try_to_answer(REQUEST)
     return connection.answer.call_args.args[1]
 
 
@@ -48,7 +49,7 @@ def test_a_daemon_that_is_away_is_no_failure_of_the_check():
 def record_start(find_folder, data):
     connection = Mock()
     launch = Mock(sandbox=Mock(data=data))
-    Answers(launch, connection, Mock(), find_folder=find_folder).follow([replace(REQUEST, kind="start")])
+    ClaimHandler(launch, connection, find_folder=find_folder).record_start(replace(REQUEST, kind="start"))
     return [call.args[1] for call in connection.record_start.call_args_list]
 
 

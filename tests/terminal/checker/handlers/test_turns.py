@@ -12,7 +12,7 @@ import pytest
 from postroom.cli import hook
 from postroom.core.check_requests import Duties
 from postroom.sandbox.config import SandboxConfig
-from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.execution.background import BackgroundChecks
 from postroom.terminal.checker.execution.runner import CheckRunner
 from postroom.terminal.checker.git_state.agent_folder import AgentFolder
 from postroom.terminal.checker.handlers.turn import TurnChecks
@@ -72,9 +72,9 @@ class Turns:
             secrets={},
             at_once=1,
         )
-        self.jobs = Jobs(CheckRunner(launch), on_end=lambda: None)
+        self.background = BackgroundChecks(CheckRunner(launch), on_end=lambda: None)
         self.connection = Mock()
-        self.checks = TurnChecks(self.connection, self.jobs, find_folder=lambda *_: AgentFolder(self.folder))
+        self.checks = TurnChecks(self.connection, self.background, find_folder=lambda *_: AgentFolder(self.folder))
         self.duties = Duties(version="", requests=[], turn=0, is_in_turn=False, holds_todo=False)
 
     def show(self, **changes):
@@ -104,7 +104,7 @@ def turns(shop, data, monkeypatch):
     monkeypatch.setenv("PATH", f"{shop}/.venv/bin", prepend=":")
     turns = Turns(shop, data)
     yield turns
-    turns.jobs.close()
+    turns.background.close()
 
 
 def test_a_failure_is_told_once(turns):

@@ -5,7 +5,6 @@ import threading
 from collections.abc import Callable, Collection
 
 from postroom.core.check_requests import CheckProgress
-from postroom.errors import PostroomError
 from postroom.sandbox.cleanup import GRACE_S
 from postroom.sandbox.model import Interrupted
 from postroom.terminal.checker.execution.runner import CheckRunner, Result
@@ -14,7 +13,7 @@ from postroom.terminal.checker.git_state.submission import Submission
 logger = logging.getLogger(__name__)
 
 
-class _Job(threading.Thread):
+class _CheckThread(threading.Thread):
     def __init__(self, runner: CheckRunner, submission: Submission, on_end: Callable[[], None]) -> None:
         super().__init__(daemon=True)
         self._runner = runner
@@ -43,47 +42,40 @@ class _Job(threading.Thread):
             logger.info("The check of %.7s %s", self._submission.commit, progress.describe())
 
 
-class Jobs:
-    """One job for each submission. Requests for the same files share it."""
+class BackgroundChecks:
+    """The checks that are running or have ended, one for each submission. Requests for the same files share one."""
 
     def __init__(self, runner: CheckRunner, *, on_end: Callable[[], None]) -> None:
         self._runner = runner
         self._on_end = on_end
-        self._jobs: dict[object, _Job] = {}
-        self._ending: list[_Job] = []
+        self._threads: dict[object, _CheckThread] = {}
+        self._ending: list[_CheckThread] = []
 
     def result_of(self, submission: Submission) -> Result | None:
         """Return None while the check runs. The first call starts it. If Postroom itself fails, raise that error."""
         if submission.is_untouched:
             return Result()
-        if submission.key not in self._jobs:
-            self._jobs[submission.key] = _Job(self._runner, submission, self._on_end)
-            self._jobs[submission.key].start()
-        job = self._jobs[submission.key]
-        if job.error:
-            raise job.error
-        return job.result
+        if submission.key not in self._threads:
+            self._threads[submission.key] = _CheckThread(self._runner, submission, self._on_end)
+            self._threads[submission.key].start()
+        thread = self._threads[submission.key]
+        if thread.error:
+            raise thread.error
+        return thread.result
 
     def progress_of(self, submission: Submission) -> CheckProgress | None:
-        return self._jobs[submission.key].progress
+        return self._threads[submission.key].progress
 
     def keep_only(self, submissions: Collection[Submission]) -> None:
         """End the other checks, and forget their results."""
-        for key in self._jobs.keys() - {submission.key for submission in submissions}:
-            job = self._jobs.pop(key)
-            job.cancelled.set()
-            self._ending.append(job)
-        self._ending = [job for job in self._ending if job.is_alive()]
+        for key in self._threads.keys() - {submission.key for submission in submissions}:
+            thread = self._threads.pop(key)
+            thread.cancelled.set()
+            self._ending.append(thread)
+        self._ending = [thread for thread in self._ending if thread.is_alive()]
 
     def close(self) -> None:
         """End all checks, and wait until their commands are gone."""
         self.keep_only([])
-        for job in self._ending:
-            job.join(3 * GRACE_S)
-
-
-def describe_error(error: Exception) -> str:
-    """Return Postroom's own failure in words. Only an unexpected error needs its type."""
-    if isinstance(error, OSError | PostroomError):
-        return str(error)
-    return f"{type(error).__name__}: {error}"
+        for thread in self._ending:
+            thread.join(3 * GRACE_S)

@@ -9,8 +9,8 @@ from postroom.core.fingerprint import digest
 from postroom.core.repository import repository_name
 
 
-class TrackRecord:
-    """The checkers of a repository share it, and it outlasts them."""
+class CommandRecord:
+    """One command's usual duration and learned hosts. The checkers of a repository share it, and it outlasts them."""
 
     def __init__(self, data: Path, root: Path, *, subfolder: str, command: str) -> None:
         folder = data / "checkers" / "commands" / digest(repository_name(root), subfolder, command)[:16]

@@ -1,4 +1,4 @@
-"""What is known of an agent's check before it runs."""
+"""Read the verdicts that earlier checks of a repository have left in its history."""
 
 from pathlib import Path
 

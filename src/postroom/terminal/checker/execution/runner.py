@@ -5,7 +5,7 @@ import logging
 import math
 import os
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -24,14 +24,16 @@ from postroom.provisioning.sharing import is_kept_apart
 from postroom.sandbox.causes import find_cause
 from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.model import CommandResult
-from postroom.terminal.checker.execution.command_record import TrackRecord
+from postroom.terminal.checker.execution.command_record import CommandRecord
 from postroom.terminal.checker.git_state.submission import Submission
 from postroom.terminal.checker.launch import without_tests
 from postroom.terminal.checker.launch.start import Launch
-from postroom.terminal.checker.pauses import PAUSES_S, pause_repeatedly
 
 REUSE_S = 600
 """How long a result serves for the same files and packages. The tests may also depend on services."""
+PAUSES_S = (2.0, 4.0, 8.0, 16.0, 30.0)
+"""The pauses before each repeat of a check whose failure may be temporary."""
+POLL_S = 0.1
 _PORT_IS_HELD = os.strerror(errno.EADDRINUSE).lower()
 
 logger = logging.getLogger(__name__)
@@ -75,7 +77,7 @@ class CheckRunner:
 
     def __init__(self, launch: Launch) -> None:
         self._launch = launch
-        self._record = TrackRecord(
+        self._record = CommandRecord(
             Path(launch.sandbox.data), Path(launch.root), subfolder=launch.subfolder, command=launch.command
         )
         self._longest_pass_s = 0.0
@@ -305,6 +307,22 @@ class CheckRunner:
         is_expected_to_work = bool(port_error) or _has_worked(verifier, submission)
         is_lasting = result.cause in (Cause.CHANGE, Cause.MISSING_PROGRAM) or command.was_cut_off
         return replace(result, obstacle=obstacle, may_be_temporary=is_expected_to_work and not is_lasting)
+
+
+def pause_repeatedly(pauses_s: Sequence[float], *, while_waiting: Callable[[], None]) -> Iterator[None]:
+    """Yield after each pause, until their sum has passed. The time of the caller's runs counts too.
+
+    `while_waiting` may raise to give up.
+    """
+    deadline = time.monotonic() + sum(pauses_s)
+    for pause_s in pauses_s:
+        end = min(time.monotonic() + pause_s, deadline)
+        while time.monotonic() < end:
+            while_waiting()
+            time.sleep(POLL_S)
+        yield
+        if end == deadline:
+            return
 
 
 def _has_worked(verifier: Verifier, submission: Submission) -> bool:

@@ -23,12 +23,11 @@ from postroom.git.uncommitted import UnresolvedConflicts
 from postroom.provisioning.installed import list_ignored
 from postroom.terminal.checker.git_state.bases import BASES, HANDED_OVER, Bases, list_tips, ref_of
 from postroom.terminal.checker.git_state.claim_log import Claim, find_first, list_attempts
-from postroom.terminal.checker.git_state.committing import commit_files
+from postroom.terminal.checker.git_state.committing import commit_files, commit_without_secrets
 from postroom.terminal.checker.git_state.dependencies import describe_installs
 from postroom.terminal.checker.git_state.leftovers import warn_at_completion
 from postroom.terminal.checker.git_state.required_merges import list_merges
 from postroom.terminal.checker.git_state.submission import Submission
-from postroom.terminal.checker.redaction import commit_without_secrets
 
 
 class AgentFolder:

@@ -2,11 +2,16 @@
 
 import os
 import time
+from functools import partial
 from typing import NamedTuple
 
+from postroom.checking.leaks import Search
 from postroom.core.check_requests import CheckRequest
 from postroom.git.authorship import Authorship, Committer
 from postroom.git.repository import GitError, Repository
+from postroom.git.uncommitted import Uncommitted, commit_work
+from postroom.provisioning.settings import read_secret_files
+from postroom.sandbox.environment import Secrets
 
 _COMMIT_HOOKS = ("pre-commit", "commit-msg")
 _UNSIGNED = "Postroom could not sign its commit of the uncommitted files, although git is set to sign"
@@ -15,6 +20,19 @@ _UNSIGNED = "Postroom could not sign its commit of the uncommitted files, althou
 class Committed(NamedTuple):
     commit: str
     warnings: list[str]
+
+
+def commit_without_secrets(
+    git: Repository, *, head: str, base: str, secrets: dict[str, str] | None = None
+) -> Uncommitted:
+    """Commit a folder's uncommitted work, except for the files that a runner would not publish."""
+    find_blobs = partial(_find_secret_blobs, git, secrets or {})
+    return commit_work(git, head=head, base=base, private=(), find_secret_blobs=find_blobs)
+
+
+def _find_secret_blobs(git: Repository, secrets: dict[str, str], commit: str, parents: list[str]) -> set[str]:
+    search = Search(secrets=secrets | Secrets().environment({}).secrets | read_secret_files(git))
+    return {leak.object_id for leak in search.find(git, commit, published=parents)}
 
 
 def commit_files(git: Repository, tree: str, parents: list[str], request: CheckRequest) -> Committed:

@@ -15,9 +15,8 @@ from postroom.git.repository import DOMAIN, Repository
 from postroom.git.uncommitted import UnresolvedConflicts, commit_work
 from postroom.terminal.checker.git_state.bases import HANDED_OVER, KEPT, ref_of
 from postroom.terminal.checker.git_state.claim_log import Claim
-from postroom.terminal.checker.git_state.committing import commit_as_user
+from postroom.terminal.checker.git_state.committing import commit_as_user, commit_without_secrets
 from postroom.terminal.checker.git_state.required_merges import list_missing
-from postroom.terminal.checker.redaction import commit_without_secrets
 from postroom.terminal.worktrees.provenance import read_records
 from postroom.terminal.worktrees.worktree import BRANCH_PREFIX
 

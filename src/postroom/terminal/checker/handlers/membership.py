@@ -32,7 +32,10 @@ class Arrival(NamedTuple):
 
 
 class Membership:
-    """Only the worktree with which a member was launched is ever moved, and only for a plan in its repository."""
+    """Moves a team member's worktree to the plan of each step that the member claims.
+
+    Only the worktree with which a member was launched is ever moved, and only for a plan in its repository.
+    """
 
     def __init__(self, launch: Launch, connection: Connection) -> None:
         self._launch = launch

@@ -10,7 +10,7 @@ from postroom.core.redaction import Redactor
 from postroom.core.text import printable
 from postroom.provisioning.refusals import NEEDS_DOCKER
 from postroom.terminal.checker.connection import Connection
-from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.execution.background import BackgroundChecks
 from postroom.terminal.checker.execution.past_verdicts import has_verdict_on
 from postroom.terminal.checker.execution.runner import Result
 from postroom.terminal.checker.git_state.agent_folder import AgentFolder
@@ -23,18 +23,19 @@ LONGEST_PAUSE_S = 60.0
 
 
 class StartCheck:
-    """Its verdict stays in the history, where claims find it, and where it sets the time limit of later runs.
+    """The check of the commit on which an agent is launched.
 
+    Its verdict stays in the history, where claims find it, and where it sets the time limit of later runs.
     Without a verdict, the daemon lets further todos wait. The run is then repeated until there is one.
     """
 
     def __init__(
-        self, launch: Launch, connection: Connection, jobs: Jobs, folder: AgentFolder, *, must_learn: bool
+        self, launch: Launch, connection: Connection, checks: BackgroundChecks, folder: AgentFolder, *, must_learn: bool
     ) -> None:
         """With `must_learn`, the run takes place even if its verdict is known."""
         self._launch = launch
         self._connection = connection
-        self._jobs = jobs
+        self._checks = checks
         self._folder = folder
         self._is_reported = False
         self._refusals: list[str] = []
@@ -53,7 +54,7 @@ class StartCheck:
             self._repeat_at = None
             if has_problem:
                 self._begin(self._folder.read_files().commit)
-        if self.submission and (result := self._jobs.result_of(self.submission)):
+        if self.submission and (result := self._checks.result_of(self.submission)):
             self._finish(self.submission, result)
 
     def _begin(self, commit: str) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from postroom.checking.outcome import Outcome
 from postroom.core.check_requests import Duties, Start
 from postroom.terminal.checker.connection import Connection
-from postroom.terminal.checker.execution.background import Jobs
+from postroom.terminal.checker.execution.background import BackgroundChecks
 from postroom.terminal.checker.git_state.agent_folder import AgentFolder
 from postroom.terminal.checker.git_state.submission import Submission
 from postroom.terminal.checker.handlers.replies import describe_failure
@@ -14,9 +14,11 @@ from postroom.terminal.checker.handlers.replies import describe_failure
 class TurnChecks:
     """Compares the end of each turn with its beginning, so the agent is not blamed for what its person has edited."""
 
-    def __init__(self, connection: Connection, jobs: Jobs, *, find_folder: Callable[..., AgentFolder]) -> None:
+    def __init__(
+        self, connection: Connection, checks: BackgroundChecks, *, find_folder: Callable[..., AgentFolder]
+    ) -> None:
         self._connection = connection
-        self._jobs = jobs
+        self._checks = checks
         self._find_folder = find_folder
         self._turn = 0
         self._is_in_turn = False
@@ -66,7 +68,7 @@ class TurnChecks:
             self._before = files
 
     def _report(self, submission: Submission) -> None:
-        result = self._jobs.result_of(submission)
+        result = self._checks.result_of(submission)
         if result is None:
             return
         folder = self._find_folder(str(submission.root))

@@ -1,13 +1,18 @@
-"""Tell at the launch that a check will not work. Nothing of the command is run, so the result is only a warning."""
+"""Find what would spoil a check: a command that cannot work, or another agent in the same folder.
+
+Nothing of the command is run, so each result is only a warning.
+"""
 
 import json
 import os
 import re
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
+from typing import Any
 
 from postroom.checking.recipes.api import expand
+from postroom.core.repository import find_root
 from postroom.git.repository import Repository
 
 TIMEOUT_S = 30
@@ -27,6 +32,18 @@ def find_problem(command: str, git: Repository, folder: Path, variables: Mapping
     if option and not re.search(r"\b(jest|react-scripts)\b", script):  # the hook for Jest turns watch mode off
         return f"with {option[0]}, the tests run in watch mode and never end"
     return ""
+
+
+def warn_of_neighbours(agents: Iterable[Mapping[str, Any]], *, name: str, root: Path) -> str:
+    """Return a warning if others among the daemon's `agents` are attached in this checkout, or else ""."""
+    neighbours = []
+    for agent in agents:
+        is_there = agent["endpoint_id"] and agent["directory"] and find_root(Path(agent["directory"])) == root
+        if is_there and agent["name"] != name:
+            neighbours.append(agent["name"])
+    if not neighbours:
+        return ""
+    return f"{name} shares its folder with {', '.join(neighbours)}, so their changes cannot be told apart"
 
 
 def _is_installed(program: str, git: Repository, folder: Path, variables: Mapping[str, str]) -> bool:

@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 MEMBER_VARIABLE = "POSTROOM_TEAM_MEMBER"
 """`postroom team start` sets this for the `postroom run` of each member."""
 CHECKER_MODULE = "postroom.terminal.checker.process"
+"""`team stop` finds checkers by this name, also those that an earlier release has started."""
 TIMEOUT_S = 60
 FIRST_RUN_LIMIT_S = 4 * 3600
 """Later runs are limited by the duration of an earlier one."""
