@@ -1,8 +1,10 @@
 """The one way to check a change: merge it, run its checks, follow the plan, and assess the results."""
 
 from collections.abc import Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
 
+from postroom.checking.change.alongside import gathering_alongside
 from postroom.checking.change.assessment import Assessment
 from postroom.checking.change.decide import next_run
 from postroom.checking.change.perform import perform, read_changed_sources, read_facts, remember
@@ -11,7 +13,6 @@ from postroom.checking.evidence.changes import Changes
 from postroom.checking.evidence.facts import ChangeToCheck as ChangeToCheck
 from postroom.checking.evidence.facts import Doubt
 from postroom.checking.evidence.observations import Observations
-from postroom.checking.execution.executor import Instruments
 from postroom.checking.execution.renewal import choose_tests
 from postroom.checking.execution.runs import Tree
 from postroom.checking.execution.verifier import Verifier
@@ -77,17 +78,27 @@ class CheckedChange:
         return Assessment(seen, self.verifier.sanitize, is_examined=wants_evidence)
 
 
-def check_change(verifier: Verifier, change: ChangeToCheck) -> CheckedChange:
-    """Run the checks on a change, and measure its lines."""
-    verifier.warm_caches(change.base.commit)
-    measuring = replace(verifier, instruments=instruments_for(verifier, change))
-    verification = measuring.verify_change(change.commit, keep_edits=False, base=change.base.commit)
+def check_change(
+    verifier: Verifier,
+    change: ChangeToCheck,
+    *,
+    keep_edits: bool = False,
+    warms_caches: bool = True,
+    gathers_alongside: bool = False,
+) -> CheckedChange:
+    """Run the checks on a change, and measure its lines.
+
+    With `keep_edits`, the workspace passes on the files that a formatter has changed. `warms_caches` first runs the
+    base, if that fills the caches for later changes. `gathers_alongside` gathers evidence in a second workspace.
+    """
+    with gathering_alongside(verifier, change) if gathers_alongside else nullcontext():
+        if warms_caches:
+            verifier.warm_caches(change.base.commit)
+        changes = Changes.read(verifier.git, change.base.commit, change.commit, verifier.recipe)
+        instruments = list_instruments(verifier, change.commit, read_changed_sources(verifier, change, changes))
+        measuring = replace(verifier, instruments=instruments)
+        verification = measuring.verify_change(change.commit, keep_edits=keep_edits, base=change.base.commit)
     return CheckedChange(change, verifier, verification)
-
-
-def instruments_for(verifier: Verifier, change: ChangeToCheck) -> Instruments:
-    changes = Changes.read(verifier.git, change.base.commit, change.commit, verifier.recipe)
-    return list_instruments(verifier, change.commit, read_changed_sources(verifier, change, changes))
 
 
 def merge_change(git: Repository, shell: Shell, commit: str, tip: Base, *, revision: str) -> ChangeToCheck:

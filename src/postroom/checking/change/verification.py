@@ -1,12 +1,11 @@
 """Check a change between two commits of a repository, without a daemon, a runner or an agent program."""
 
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from postroom.checking.change.alongside import gathering_alongside
 from postroom.checking.change.check import ChangeToCheck, CheckedChange, check_change, merge_change
 from postroom.checking.change.report import ChangeReport
 from postroom.checking.execution.results import Results
@@ -18,12 +17,13 @@ from postroom.checking.workspaces.check_workspace import HOME, CheckWorkspace
 from postroom.core.file_locks import locked
 from postroom.core.fingerprint import digest
 from postroom.core.redaction import Redactor
+from postroom.core.untrusted import UntrustedFolder
 from postroom.git import partial, places
 from postroom.git.copies import check_copy_paths
 from postroom.git.repository import GitError, Repository
 from postroom.sandbox import secret_files
 from postroom.sandbox.config import Environment, SandboxConfig
-from postroom.sandbox.isolation import Unavailable
+from postroom.sandbox.isolation import Contacts, Isolation, Unavailable
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.model import Log
 from postroom.sandbox.shell import Shell
@@ -103,8 +103,7 @@ def open_change(
             change = merge_change(git, verifier.shell, commit, Base(base_commit, base), revision=base)
         else:
             change = ChangeToCheck(commit, fork)
-        with gathering_alongside(verifier, change):
-            checked = check_change(verifier, change)
+        checked = check_change(verifier, change, gathers_alongside=True)
         if checked.verification.failures:
             require_isolation(verifier)
         yield checked
@@ -130,8 +129,9 @@ def build_verifier(
     log: Log,
     quarantine: Path | None,
     model_keys: Sequence[str] = (),
+    shares_results: bool = True,
 ) -> Verifier:
-    """Return a verifier whose check workspace is in `folder`, which the caller has locked."""
+    """Return a verifier with the isolation that the settings ask for. The caller has locked `folder`."""
     if quarantine:
         config = replace(config, copy=[])
     isolation = isolation_for(config)(
@@ -142,12 +142,43 @@ def build_verifier(
         home=folder / HOME,
         quarantine=quarantine,
     )
-    workspace = CheckWorkspace(folder, isolation, base=base, credentials=environment.fetch_variables)
     git = Repository(config.repository, **environment.fetch_variables)
     copied = check_copy_paths(config.repository, config.copy)
     secrets = secret_files.read(git, copied=copied, commits=[base], warnings=[])
-    shell = Shell(isolation=isolation, area=workspace.area, redactor=Redactor(environment.secrets | secrets), log=log)
-    return Verifier(recipe=recipe, workspace=workspace, shell=shell, results=Results(Path(config.data)))
+    return build_verifier_with(
+        isolation,
+        recipe,
+        folder,
+        base=base,
+        credentials=environment.fetch_variables,
+        redactor=Redactor(environment.secrets | secrets),
+        log=log,
+        shares_results=shares_results,
+    )
+
+
+def build_verifier_with(
+    isolation: Isolation,
+    recipe: Recipe,
+    folder: Path,
+    *,
+    base: str,
+    credentials: dict[str, str],
+    redactor: Redactor,
+    log: Log,
+    shares_results: bool,
+    source: Repository | None = None,
+    apply_edits: Callable[[UntrustedFolder, list[str]], None] | None = None,
+) -> Verifier:
+    """Return a verifier whose check workspace and home are in `folder`. `CheckWorkspace` describes the arguments."""
+    if isolation.home != folder / HOME:  # it is an agent's, whose home the checks must not share
+        isolation = replace(isolation, home=folder / HOME, contacts=Contacts())
+    workspace = CheckWorkspace(
+        folder, isolation, base=base, credentials=credentials, source=source, apply_edits=apply_edits
+    )
+    shell = Shell(isolation=isolation, area=workspace.area, redactor=redactor, log=log)
+    results = Results(Path(isolation.config.data), is_shared=shares_results)
+    return Verifier(recipe=recipe, workspace=workspace, shell=shell, results=results)
 
 
 @contextmanager

@@ -10,7 +10,6 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 from postroom.checking.change.api import (
-    Results,
     Verification,
     Verifier,
     build_verifier,
@@ -103,10 +102,11 @@ class Recheck(RecheckJob):
             log=Log(),
             quarantine=quarantine,
             model_keys=self.model_keys,
+            shares_results=not quarantine,
         )
         shell = replace(verifier.shell, interruption=interruption, marker=marker_of(self._name))
         shell.redactor.learn(secret_files.read(git, copied=[], commits=[self.request.commit], warnings=[]))
-        return replace(verifier, shell=shell, results=Results(Path(config.data), is_shared=not quarantine))
+        return replace(verifier, shell=shell)
 
     def _check_base(self, verifier: Verifier) -> RecheckResult:
         base = Base(self.request.tip, self.request.base_name)

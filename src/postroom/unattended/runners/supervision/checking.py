@@ -3,26 +3,20 @@
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from pathlib import Path
 
 from postroom.checking.change.api import (
-    HOME,
     ChangeToCheck,
     CheckedChange,
-    CheckWorkspace,
-    Instruments,
-    Results,
     Verification,
     Verifier,
-    gathering_alongside,
-    instruments_for,
+    build_verifier_with,
+    check_change,
 )
 from postroom.checking.findings import Base, Finding
 from postroom.checking.recipes.api import Recipe
 from postroom.checking.reporting.api import advise
 from postroom.core.folders import delete
 from postroom.core.text import some_of
-from postroom.sandbox.isolation import Contacts
 from postroom.sandbox.shell import Shell
 from postroom.unattended.runners.job import Job
 from postroom.unattended.runners.supervision.journal import Journal
@@ -42,19 +36,21 @@ def open_check_workspace(
     with disk.CheckFolder.of(job).in_use() as parent:
         folder = parent / ("foreign" if is_foreign else "own")
         delete(parent / "foreign")
-        isolation = replace(shell.isolation, home=folder / HOME, contacts=Contacts())
-        check_workspace = CheckWorkspace(
+        verifier = build_verifier_with(
+            shell.isolation,
+            recipe,
             folder,
-            isolation,
             base=base,
             credentials=credentials,
+            redactor=shell.redactor,
+            log=shell.log,
+            shares_results=not is_foreign,
             source=workspace.source,
             apply_edits=workspace.command_files.apply_edits,
         )
-        results = Results(Path(job.config.data), is_shared=not is_foreign)
-        check_shell = replace(shell, isolation=isolation)
+        check_shell = replace(verifier.shell, interruption=shell.interruption, marker=shell.marker)
         try:
-            yield Verifier(recipe=recipe, workspace=check_workspace, shell=check_shell, results=results)
+            yield replace(verifier, shell=check_shell)
         finally:
             delete(parent / "foreign")
 
@@ -106,16 +102,11 @@ class RunChecks:
         is_merge = change.commit != commit
         if is_merge:
             self._journal.announce(f"checking the merge into {change.base.name} at {change.base.commit:.7}")
-        instruments = instruments_for(self._verifier, change)
-        keeps_edits = keep_edits and not is_merge
-        with gathering_alongside(self._verifier, change):
-            verification = self._check(
-                change.commit, keep_edits=keeps_edits, instruments=instruments, base=change.base.commit
-            )
+        verification = self._check(change, keep_edits=keep_edits and not is_merge)
         self._checked[commit] = CheckedChange(change, self._verifier, verification)
         if is_merge and keep_edits and verification.edits:  # the merge's files have the target's changes too
             self._journal.announce("checking the branch alone, to keep what the checks change")
-            alone = self._check(commit, keep_edits=True, instruments={}, base=self._base_of(commit).commit)
+            alone = self._verifier.verify_change(commit, keep_edits=True, base=self._base_of(commit).commit)
             return replace(verification, edits=alone.edits)
         return verification
 
@@ -192,17 +183,19 @@ class RunChecks:
         kinds = {finding.kind for finding in advised}
         return [finding for finding in own_part.examine().evidence() if finding.kind in kinds]
 
-    def _check(self, commit: str, *, keep_edits: bool, instruments: Instruments, base: str) -> Verification:
-        tree = self._verifier.git.tree_of(commit)
+    def _check(self, change: ChangeToCheck, *, keep_edits: bool) -> Verification:
+        tree = self._verifier.git.tree_of(change.commit)
         result = self._checked_ahead.pop(tree, None)
         if result and not (keep_edits and result.edits):
             self._verifier.shell.log.announce("using the results of the agent's `verify`, since its files are the same")
             return result
-        measuring = replace(self._verifier, instruments=instruments)
-        result = measuring.verify_change(commit, keep_edits=keep_edits, base=base)
+        # A run warms the caches before or during the agent's turn, and gives that up when a change is waiting.
+        checked = check_change(
+            self._verifier, change, keep_edits=keep_edits, warms_caches=False, gathers_alongside=True
+        )
         if self._ahead_of:
-            self._ahead_of._checked_ahead[tree] = result
-        return result
+            self._ahead_of._checked_ahead[tree] = checked.verification
+        return checked.verification
 
     def _find_evidence(self, commit: str) -> list[Finding]:
         assessment = self.checked(commit).examine()
