@@ -9,7 +9,9 @@ import postroom.queue.queues.routes
 import postroom.queue.reservations.routes
 import postroom.queue.schedules.routes
 import postroom.queue.todos.routes
+from postroom.core.auth.model import Caller
 from postroom.core.db import Database
+from postroom.errors import PostroomError
 from postroom.git.merge_command import write_merge_command
 from postroom.mail.identity.service import Agents, LocatePane
 from postroom.mail.identity.teams import ListRosters
@@ -20,7 +22,7 @@ from postroom.queue.plans.upkeep import PlanUpkeep
 from postroom.queue.reservations.service import Reservations
 from postroom.queue.schedules.service import Schedules
 from postroom.queue.todos.blocking import Blocking
-from postroom.queue.todos.leases import Propose
+from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.service import Todos
 from postroom.server.branch_tips import find_tip
 
@@ -41,22 +43,18 @@ class CoreServices:
     """Agents, their mail, and the work queue."""
 
     def __init__(
-        self,
-        database: Database,
-        locate_pane: LocatePane | None = None,
-        propose_for_run: Propose | None = None,
-        list_rosters: ListRosters = list,
+        self, database: Database, locate_pane: LocatePane | None = None, list_rosters: ListRosters = list
     ) -> None:
         self.database = database
         self.agents = Agents(database, locate_pane, list_rosters)
         self.messages = Messages(database, self.agents)
-        self.checked_attempts = CheckedAttempts(database, propose_for_run)
+        self.checked_attempts = CheckedAttempts(database)
         self.todos = Todos(
             database,
             self.agents,
             after_claim=self.checked_attempts.after_claim,
             brief_step=StepBriefing(database, write_merge_command).brief,
-            propose=self.checked_attempts.propose,
+            propose=self.propose,
         )
         self.queues = self.todos.queues
         self.blocking = Blocking(self.todos)
@@ -66,6 +64,10 @@ class CoreServices:
         self.schedules = Schedules(self.todos)
         self.reservations = Reservations(database, self.agents, self.todos)
         self._by_class: dict[type, Any] = {}
+
+    async def propose(self, caller: Caller, outcome: Outcome) -> PostroomError | None:
+        """Hold an outcome back until its work is checked, or return why not."""
+        return await self.checks.propose(caller, outcome)
 
     def find(self, kind: type[T]) -> T:
         """Return the one service of a class, for the routes and tools of lower packages."""

@@ -8,7 +8,7 @@ from starlette.requests import Request
 
 from postroom.checking.local_copy import expiry
 from postroom.core.auth.invitations import Invitations
-from postroom.core.auth.model import Role
+from postroom.core.auth.model import Caller, Role
 from postroom.core.auth.routes import identify
 from postroom.core.auth.service import Auth
 from postroom.core.check_requests import MARKER
@@ -17,7 +17,7 @@ from postroom.core.http.limits import Admission
 from postroom.core.machine import machine_id
 from postroom.core.settings import Settings
 from postroom.core.tool_loading import ToolLoading
-from postroom.errors import Unavailable
+from postroom.errors import PostroomError, Unavailable
 from postroom.mail.coordination import socket
 from postroom.mail.coordination.operations import Operations
 from postroom.mail.delivery import tmux
@@ -38,6 +38,7 @@ from postroom.queue.outbox.service import Outbox
 from postroom.queue.outbox.worker import OutboxWorker
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.notices import Notices
+from postroom.queue.todos.requests import Outcome
 from postroom.queue.todos.search import TodoSearch
 from postroom.sandbox.cleanup import Marker, end_processes
 from postroom.server.collaborators import Collaborators
@@ -80,13 +81,7 @@ class Services(CoreServices):
     def __init__(
         self, database: Database, settings: Settings, programs: list[Program], collaborators: Collaborators
     ) -> None:
-        # The runners are built on the queue and on `Auth`, which therefore look them up at each call.
-        super().__init__(
-            database,
-            tmux.locate,
-            lambda caller, outcome: self.runners.reports.propose(caller, outcome),
-            partial(list_rosters, settings.data),
-        )
+        super().__init__(database, tmux.locate, partial(list_rosters, settings.data))
         name = f"{local_reach()}:{settings.data.resolve()}"
         self.settings = settings
         self.port = settings.port
@@ -97,6 +92,7 @@ class Services(CoreServices):
 
         self.admission = Admission()
         self.identify: Callable[[Request], Awaitable[object]] = identify
+        # The runners are built on `Auth`, which therefore looks them up at each call.
         self.auth = Auth(database, settings.token_file, lambda digest: self.runners.reports.identify(digest))
         self.invitations = Invitations(database, settings.browser_url)
         self.search = TodoSearch(self.todos)
@@ -201,6 +197,11 @@ class Services(CoreServices):
             waits=PersonWaits(database, self.board),
             checks=[self.notifications.problems],
         )
+
+    async def propose(self, caller: Caller, outcome: Outcome) -> PostroomError | None:
+        if caller.run:
+            return await self.runners.reports.propose(caller, outcome)
+        return await super().propose(caller, outcome)
 
     def _is_runner_claim(self, todo: Todo) -> bool:
         return self.runners.has_claimed(todo)

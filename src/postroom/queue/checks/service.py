@@ -17,7 +17,6 @@ from postroom.queue.checks.model import Check, CheckAnswer, Checker, StoredRepor
 from postroom.queue.checks.store import GRACE_S, CheckStore
 from postroom.queue.todos.access import describe_state
 from postroom.queue.todos.changes import TodoChanges
-from postroom.queue.todos.leases import Propose
 from postroom.queue.todos.model import Todo
 from postroom.queue.todos.proposals import Proposals
 from postroom.queue.todos.requests import Completion, Lease, Outcome
@@ -46,10 +45,9 @@ _STILL_RUNNING = "The check is still running. End your turn, and do not ask agai
 
 
 class CheckedAttempts:
-    """Records the starts and holds back the completions of agents with a checker. `checkers.py` applies verdicts."""
+    """Has an agent's checker record the files at each claim, and adds its warnings to the claimed todo."""
 
-    def __init__(self, db: Database, propose_for_run: Propose | None = None) -> None:
-        self._propose_for_run = propose_for_run
+    def __init__(self, db: Database) -> None:
         self._db = db
         self._store = CheckStore(db)
         self._agents: set[str | None] = set()
@@ -105,10 +103,17 @@ class CheckedAttempts:
         self._db.signals.publish([Change(f"checker:{checker.id}")])
         return bool(await _wait_for(self._db, ids[-1], wait_s))  # they are answered in order
 
-    async def propose(self, todos: Todos, caller: Caller, outcome: Outcome) -> PostroomError | None:
-        """Store an outcome as a proposal, which a checker or the run's supervisor then judges. Return why not."""
-        if caller.run and self._propose_for_run:
-            return await self._propose_for_run(caller, outcome)
+
+class Checks:
+    """Holds back a completion, and lets its agent wait or a person overrule. `checkers.py` applies the verdict."""
+
+    def __init__(self, todos: Todos) -> None:
+        self._todos = todos
+        self._db = todos.db
+        self._store = CheckStore(todos.db)
+
+    async def propose(self, caller: Caller, outcome: Outcome) -> PostroomError | None:
+        """Store a completion as a proposal, and ask the agent's checker to judge it. Return why not."""
 
         async def propose(tx: TodoTransaction) -> bool:
             lease = await CheckStore(tx).lock_lease(outcome.id, outcome.lease_id)
@@ -124,7 +129,7 @@ class CheckedAttempts:
                 work = replace(work, verdict="unchecked", summary=_UNAPPROVED)
                 question = f"The work of {owner} was not checked, since {_UNAPPROVED}."
                 question += f" To have it checked, first run: postroom todo approve {outcome.id}"
-                await ask_person(todos, tx, Completion.of(outcome, work), question)
+                await ask_person(self._todos, tx, Completion.of(outcome, work), question)
                 return False
             await TodoStore(tx).heartbeat([Lease(id=outcome.id, lease_id=outcome.lease_id)])
             await Proposals(tx).add(Completion.of(outcome, work))
@@ -135,16 +140,7 @@ class CheckedAttempts:
             tx.changes += [Change(f"checker:{checker.id}"), Change(f"todos:{queue}", outcome.id, "claimed", owner)]
             return True
 
-        return None if await todos.transaction(propose) else Conflict(f"todo {outcome.id} is not being checked")
-
-
-class Checks:
-    """Lets agents wait for a verdict or ask for a report, and people overrule a check."""
-
-    def __init__(self, todos: Todos) -> None:
-        self._todos = todos
-        self._db = todos.db
-        self._store = CheckStore(todos.db)
+        return None if await self._todos.transaction(propose) else Conflict(f"todo {outcome.id} is not being checked")
 
     async def checks_any(self, processes: Sequence[str], *, agent: str) -> bool:
         """Return whether the agent has a checker, or the program among these processes does."""

@@ -29,7 +29,10 @@ HeldT = TypeVar("HeldT", Lease, Outcome)
 Refusals = list[PostroomError | None]
 """For each item of a request None, or why it was refused."""
 Propose = Callable[[Caller, Outcome], Awaitable[PostroomError | None]]
-"""Holds an outcome back until its work is checked. Returns why not, if it does not."""
+"""Stores an outcome as a proposal, so that the todo stays claimed until its work is checked. Returns why not.
+
+It gets each outcome of a run's agent, and each completion by an agent with a checker.
+"""
 
 WHOLE_ID_LENGTH = len(new_id("td"))
 
@@ -74,7 +77,7 @@ class Leases:
         if caller.checkout:
             work = replace(_describe_unchecked(caller, caller.checkout), requirements=list(claims))
             outcomes = [Completion.of(outcome, work) if outcome.outcome == "done" else outcome for outcome in outcomes]
-        return await self._apply(caller, outcomes, partial(self._end, caller))
+        return await self._apply(caller, outcomes, partial(self._end_or_propose, caller))
 
     async def finish_one(self, caller: Caller, outcome: Outcome) -> Todo:
         """End one attempt; raise Conflict if the todo is no longer the caller's."""
@@ -96,9 +99,13 @@ class Leases:
         _check(await self.finish(caller, [outcome], claims))
         return outcome.id
 
-    async def _end(self, caller: Caller, outcomes: Sequence[Outcome], allowed: Allowed) -> set[str]:
+    async def _end_or_propose(self, caller: Caller, outcomes: Sequence[Outcome], allowed: Allowed) -> set[str]:
+        """Return the ids of the todos whose outcomes were applied or proposed.
+
+        The statement itself skips a completion by an agent with a checker. So an ordinary one needs no read before it.
+        """
         taken = await self._claims.end(outcomes, allowed)
-        if self._propose and len(taken) < len(outcomes):  # the statement completes no todo of an agent with a checker
+        if self._propose and len(taken) < len(outcomes):
             held_back = [outcome for outcome in outcomes if outcome.id not in taken and outcome.outcome == "done"]
             if held_back and allowed is not None:
                 queues = await Dependencies(self._store.db).queues_of([outcome.id for outcome in held_back])

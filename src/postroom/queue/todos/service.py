@@ -11,7 +11,7 @@ from postroom.core.db import Batch, Database, Row, Transaction, UniqueViolation
 from postroom.core.db.engine import LIMIT_S
 from postroom.core.inline import compute
 from postroom.core.streams import Stream, collect
-from postroom.errors import Conflict, Forbidden, Invalid, NotFound, PostroomError, Unavailable
+from postroom.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from postroom.mail.identity.service import Agents
 from postroom.queue.queues.model import OUTBOX
 from postroom.queue.queues.service import Queues
@@ -20,7 +20,7 @@ from postroom.queue.todos.access import check_queue, choose, describe_state, hid
 from postroom.queue.todos.chunks import Chunks
 from postroom.queue.todos.claims import Claims
 from postroom.queue.todos.dependencies import Dependencies, check_graph
-from postroom.queue.todos.leases import WHOLE_ID_LENGTH, Leases
+from postroom.queue.todos.leases import WHOLE_ID_LENGTH, Leases, Propose
 from postroom.queue.todos.model import Created, Held, Page, Todo
 from postroom.queue.todos.reader import TodoReader
 from postroom.queue.todos.requests import Changes, Claim, Draft, NewTodo, Outcome, TakenBack, TodoFilter
@@ -48,7 +48,7 @@ class Todos:
         *,
         after_claim: Callable[[Caller, Sequence[Todo], bool], Awaitable[None]] | None = None,
         brief_step: Callable[[Caller, Todo], Awaitable[None]] | None = None,
-        propose: Callable[["Todos", Caller, Outcome], Awaitable[PostroomError | None]] | None = None,
+        propose: Propose | None = None,
     ) -> None:
         self.db = db
         self.agents = agents
@@ -61,9 +61,7 @@ class Todos:
         self.create_one = Batch(self._create_singles)
         self.retention = Retention(db, self.queues)
         self.reader = TodoReader(db)
-        self.leases = Leases(
-            self.store, self.reader, self.claims, self.chunks, self.queues, partial(propose, self) if propose else None
-        )
+        self.leases = Leases(self.store, self.reader, self.claims, self.chunks, self.queues, propose)
         self.after_claim = after_claim
         """Awaited before the caller gets its todos, and told whether it had them already. It may refuse them."""
         self.brief_step = brief_step
