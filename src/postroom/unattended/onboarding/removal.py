@@ -47,10 +47,7 @@ class Removal:
 
     @classmethod
     def find(cls, checkout: Checkout, *, file: Path, data: Path, is_named: bool) -> Self:
-        """Return what `init` has written for a clone or, if its remote `is_named`, for that remote.
-
-        `init` names a source like its queue, and gives it one repository.
-        """
+        """Return what `init` has written for a clone or, if its remote `is_named`, for that remote."""
         settings = read_settings(file)
         remotes = list_remotes(checkout.root)
         if is_named:
@@ -58,16 +55,32 @@ class Removal:
         root = checkout.root.resolve()
         clone_runners = [runner for runner in settings.runner if runner.repository.resolve() == root]
 
-        polling = [source for source in settings.source if _polls(source, remotes, clone_runners)]
-        sources = [source for source in polling if source.name == source.queue and len(source.repositories) == 1]
-        repositories = {remote.repository for remote in remotes} | {source.repositories[0] for source in sources}
+        sources = []
+        custom_sources = []
+        repositories = {remote.repository for remote in remotes}
+        for source in settings.source:
+            if not _polls(source, remotes, clone_runners):
+                continue
+            if source.name == source.queue and len(source.repositories) == 1:  # as `init` writes it
+                sources.append(source)
+                repositories.add(source.repositories[0])
+            else:
+                custom_sources.append(source)
         queues = {source.queue for source in sources}
         sources += [source for source in settings.source if _is_tracker_of(source, queues)]
-        queues |= {runner.name for runner in clone_runners if _is_written_by_init(runner, checkout, repositories)}
-        queues -= {source.queue for source in settings.source if source not in sources}
 
+        # A runner may have no source. A queue stays, with its runner, while a source that stays fills it.
+        for runner in clone_runners:
+            if _is_written_by_init(runner, checkout, repositories):
+                queues.add(runner.name)
+        for source in settings.source:
+            if source not in sources:
+                queues.discard(source.queue)
+
+        # A runner or a notification target goes only if it serves no other queue.
         runners = [runner for runner in settings.runner if queues.issuperset(runner.queues)]
         targets = [target for target in settings.notify if target.name in queues and target.queues == (target.name,)]
+        # Files may be left under the name that `init` gives a repository, although no table has it any more.
         unused_names = {name_for(repository) for repository in repositories} - list_names(settings)
         return cls(
             file=file,
@@ -78,7 +91,7 @@ class Removal:
             runners=runners,
             targets=[target.name for target in targets],
             names=sorted({runner.name for runner in runners} | unused_names),
-            custom_sources=[source.name for source in polling if source not in sources],
+            custom_sources=[source.name for source in custom_sources if source not in sources],
         )
 
     @property

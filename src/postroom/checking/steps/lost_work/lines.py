@@ -113,7 +113,10 @@ class LineSearch:
 
 
 class MissingPlaces:
-    """Tells which of one step's missing places are lost. What concerns all of them is read once."""
+    """Tells which of one step's missing places are lost, as opposed to moved or rewritten.
+
+    Below, "the step" is that one. What concerns all of its places is read once.
+    """
 
     def __init__(self, search: LineSearch, step: Step, places: list[Place]) -> None:
         self._search = search
@@ -122,14 +125,16 @@ class MissingPlaces:
         self._step = step
         self._places = places
         self._not_later = set(self._steps.all).difference(self._steps.list_from([step]))
-        self._beside = [other for other in self._not_later if step not in self._steps.list_from([other])]
+        self._parallel = [other for other in self._not_later if step not in self._steps.list_from([other])]
+        """The steps that come neither before nor after the step in the plan."""
         [self._since] = read_line_changes(search.git, [(step.commit, search.head)])
+        """The changes from the step's commit to the one that is checked."""
         self._new_entries = {file.new for file in self._since.values()}
-        self._balances: dict[frozenset[Step], Counter[str]] = {}
-        self._known: dict[tuple[str, frozenset[Step]], set[str]] = {}
+        self._net_counts: dict[frozenset[Step], Counter[str]] = {}
+        self._unrelated_lines: dict[tuple[str, frozenset[Step]], set[str]] = {}
 
     def is_lost(self, place: Place, *, may_be_rewritten: bool) -> bool:
-        """Only a commit that has once had the step's change can have rewritten it."""
+        """Return whether a place is lost. Only a commit that has once had the step's change `may_be_rewritten`."""
         if place.edit is None:
             return self._is_file_lost(place.path, may_be_rewritten=may_be_rewritten)
         if not place.edit.added:
@@ -143,49 +148,61 @@ class MissingPlaces:
     def _list_gone(self, path: str, lines: list[str]) -> list[str]:
         """Return those lines of a file that were removed more often than added, in all files together.
 
-        What steps have added to another file does not count, unless they have taken these lines from their place.
+        A line that has moved is removed once and added once. But the same line in another step's file is no move,
+        unless that step has also removed these lines from this file.
         """
-        editors = [step for step in self._steps.all if path in step.changes]
-        movers = frozenset(step for step in editors if not step.changes[path].removed.keys().isdisjoint(lines))
-        balance = self._count_balance(movers)
-        parallel = self._list_parallel(path)
+        editing_steps = [step for step in self._steps.all if path in step.changes]
+        moving_steps = frozenset(step for step in editing_steps if _removes_any(step.changes[path], lines))
+        net_counts = self._count_net_changes(moving_steps)
+        parallel_edits = self._list_parallel_edits(path)
         gone = []
         for line in lines:
-            added = self._since[path].added[line] if path in self._since else 0
-            by_steps = sum(step.changes[path].added[line] for step in editors if step not in movers)
-            if balance[line] + min(added, by_steps) + sum(file.removed[line] for file in parallel) < 0:
+            # The net count leaves out all that the other steps have added. In this file, their lines do count.
+            added_since = self._since[path].added[line] if path in self._since else 0
+            added_by_steps = sum(step.changes[path].added[line] for step in editing_steps if step not in moving_steps)
+            added_here = min(added_since, added_by_steps)
+            # A parallel step never had the step's line, so it has removed an equal one elsewhere in the file.
+            removed_elsewhere = sum(file.removed[line] for file in parallel_edits)
+            if net_counts[line] + added_here + removed_elsewhere < 0:
                 gone.append(line)
         return gone
 
-    def _count_balance(self, movers: frozenset[Step]) -> Counter[str]:
-        """Count how often each line has come or gone since the step, without what steps other than these have added."""
-        if movers not in self._balances:
-            balance = Counter[str]()
+    def _count_net_changes(self, moving_steps: frozenset[Step]) -> Counter[str]:
+        """Return each line's additions minus its removals since the step, in all files together.
+
+        What steps other than the `moving_steps` have added is left out.
+        """
+        if moving_steps not in self._net_counts:
+            counts = Counter[str]()
             for path, file in self._since.items():
                 added = file.added.copy()
                 for step in self._steps.all:
-                    if path in step.changes and step not in movers:
+                    if path in step.changes and step not in moving_steps:
                         added.subtract(step.changes[path].added)
-                balance.update(+added)
-                balance.subtract(file.removed)
-            self._balances[movers] = balance
-        return self._balances[movers]
+                counts.update(+added)  # the unary plus drops negative counts
+                counts.subtract(file.removed)
+            self._net_counts[moving_steps] = counts
+        return self._net_counts[moving_steps]
 
     def _are_back(self, path: str, removed: list[str]) -> bool:
+        """Return whether most of the lines that the step has removed are there again, and not from a parallel step."""
         expected = [self._contents.lines_of(self._step.changes[path].new)]
-        expected += [file.added for file in self._list_parallel(path)]
+        expected += [file.added for file in self._list_parallel_edits(path)]
         now = self._contents.lines_of(self._contents.find(self._search.head, path))
         back = [line for line in removed if now[line] > sum(counts[line] for counts in expected)]
         return _is_most(len(back), len(removed))
 
-    def _list_parallel(self, path: str) -> list[FileEdits]:
-        """Return what the steps beside this one have done to a file, where the same lines may stand elsewhere."""
-        editors = [other for other in self._beside if path in other.changes]
-        editors = [other for other in editors if not self._search.contains(self._step, other)]
-        return [other.changes[path] for other in editors if not self._search.contains(other, self._step)]
+    def _list_parallel_edits(self, path: str) -> list[FileEdits]:
+        """Return what other steps have done to a file, if they are parallel both in the plan and in git's history."""
+        contains = self._search.contains
+        edits = []
+        for other in self._parallel:
+            if path in other.changes and not (contains(self._step, other) or contains(other, self._step)):
+                edits.append(other.changes[path])
+        return edits
 
     def _is_file_lost(self, path: str, *, may_be_rewritten: bool) -> bool:
-        """A file that was made again counts. One that is gone, as before, or as another side has it, does not."""
+        """Return whether a file without lines is gone, as it was before, or as the other side of a merge has it."""
         file = self._step.changes[path]
         if int(file.new.mode) and file.new in self._new_entries:
             return False  # it has moved
@@ -194,57 +211,75 @@ class MissingPlaces:
 
     def _is_rewritten(self, place: Place, gone: list[str]) -> bool:
         """Return whether new text stands in the place of these lines, and not only what has been there beside them."""
-        if self._contents.find(self._search.head, place.path) is None:
+        if self._contents.find(self._search.head, place.path) is None:  # the file may have been renamed too
             words = _list_words(gone)
-            return any(not _is_most(len(words - others), len(words)) for others in self._words_of_new_files)
+            return any(_has_half_of(words, file_words) for file_words in self._words_of_new_files)
         since = self._since.get(place.path)
         replacement: list[str] = []
         for edit in since.edits if since else ():
-            if not edit.removed.keys().isdisjoint(gone):
+            if _removes_any(edit, gone):
                 replacement += edit.added.elements()
-        known = self._list_known_lines(place)
-        new = [line for line in replacement if line not in known]
+        unrelated = self._list_unrelated_lines(place)
+        new = [line for line in replacement if line not in unrelated]
         if len(new) == len(replacement) and 2 * len(new) >= len(gone):
             return True
-        words = _list_words(gone) - _list_words(known.intersection(replacement))
-        return bool(words) and not _is_most(len(words - _list_words(new)), len(words))
+        # The new text is short, or stands beside the side that a merge has kept. So it has to resemble the lines.
+        words = _list_words(gone) - _list_words(unrelated.intersection(replacement))
+        return bool(words) and _has_half_of(words, _list_words(new))
 
-    def _list_known_lines(self, place: Place) -> set[str]:
-        """Return the lines of a file that cannot be a new version of a place, since they have existed without one."""
+    def _list_unrelated_lines(self, place: Place) -> set[str]:
+        """Return the lines of a file that cannot be a new version of a place.
+
+        Those are the lines that stood beside it in another step, those of the other sides, and those that it replaced.
+        """
         path = place.path
-        editors = [other for other in self._steps.all if other is not self._step and path in other.changes]
-        keepers = frozenset(other for other in editors if self._search.is_present(self._step, place, other.commit))
-        if (path, keepers) not in self._known:
-            known = {line for other in keepers for line in other.changes[path].added}
+        editing_steps = [other for other in self._steps.all if other is not self._step and path in other.changes]
+        steps_with_place = frozenset(
+            other for other in editing_steps if self._search.is_present(self._step, place, other.commit)
+        )
+        key = (path, steps_with_place)
+        if key not in self._unrelated_lines:
+            lines = {line for other in steps_with_place for line in other.changes[path].added}
             for entry in self._list_other_sides(path):
-                known.update(self._contents.lines_of(entry))
+                lines.update(self._contents.lines_of(entry))
             own = self._step.changes[path]
-            self._known[path, keepers] = known.difference(self._contents.lines_of(own.new)).union(own.removed)
-        return self._known[path, keepers]
+            lines.difference_update(self._contents.lines_of(own.new))
+            lines.update(own.removed)
+            self._unrelated_lines[key] = lines
+        return self._unrelated_lines[key]
 
     def _list_other_sides(self, path: str) -> list[TreeEntry | None]:
         """Return the versions of a file that were made without the step's change."""
-        return [self._contents.find(commit, path) for commit in self._sides]
+        return [self._contents.find(commit, path) for commit in self._commits_without_step]
 
     @cached_property
-    def _sides(self) -> list[str]:
+    def _commits_without_step(self) -> list[str]:
         step = self._step
-        sides = list_other_sides(self._search.git, self._search.head, step.commit, since=step.base)
-        sides += [other.commit for other in self._not_later if not self._search.contains(other, step)]
-        self._contents.load_files(sides, {place.path for place in self._places if place.edit})
-        return sides
+        commits = list_other_sides(self._search.git, self._search.head, step.commit, since=step.base)
+        commits += [other.commit for other in self._not_later if not self._search.contains(other, step)]
+        self._contents.load_files(commits, {place.path for place in self._places if place.edit})
+        return commits
 
     @cached_property
     def _words_of_new_files(self) -> list[set[str]]:
-        """A file that no other side has had may be one of the step's, after a rename."""
-        others = {path for other in self._steps.all if _keeps(other, self._step) for path in other.changes}
+        """The words of each new file that may be one of the step's after a rename, since no other side has had it."""
+        others = {path for other in self._steps.all if _keeps_files_of(other, self._step) for path in other.changes}
         new = [path for path, file in self._since.items() if not (file.old.is_file or path in others)]
         return [_list_words(self._since[path].added) for path in new if not any(self._list_other_sides(path))]
 
 
-def _keeps(later: Step, step: Step) -> bool:
+def _keeps_files_of(later: Step, step: Step) -> bool:
     """Return whether a step has deleted none of another one's files."""
     return all(file.new.is_file for path, file in later.changes.items() if path in step.changes)
+
+
+def _removes_any(change: Edit | FileEdits, lines: Iterable[str]) -> bool:
+    return not change.removed.keys().isdisjoint(lines)
+
+
+def _has_half_of(words: set[str], others: set[str]) -> bool:
+    """Return whether at least half of the `words` are among the `others`."""
+    return not _is_most(len(words - others), len(words))
 
 
 def find_unexplained(whole: LineChanges, parts: Iterable[LineChanges]) -> list[str]:
