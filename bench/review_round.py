@@ -13,7 +13,7 @@ import pytest
 import benchmark
 import report
 from checking.review.cents import TRUE, write
-from postroom.unattended.runners.job import RunFiles
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.timeline import read_steps
 from processes import client, serve
 from testbed import serve_local_gitea

@@ -11,7 +11,8 @@ from patience import PATIENCE_S
 from postroom.core.settings import Runner
 from postroom.sandbox.config import SandboxConfig
 from postroom.unattended.runners.configuration.variants import config_of
-from postroom.unattended.runners.job import Job, RunFiles
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.run_files import RunFiles
 from releases import released_python
 
 pytestmark = pytest.mark.no_tables

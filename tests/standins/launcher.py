@@ -15,7 +15,9 @@ from postroom.core.request import call_with_headers
 from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.errors import Unavailable
 from postroom.git.repository import DOMAIN
-from postroom.unattended.runners.job import Directive, Job, RunFiles
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.progress import Directive
+from postroom.unattended.runners.run_files import RunFiles
 from standins.forges.git_store import GitStore
 
 HEARTBEAT_S = 0.1

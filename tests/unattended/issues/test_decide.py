@@ -12,25 +12,13 @@ from postroom.sources.model import Facts, IssueState, Provenance
 from postroom.sources.settings import Source
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.decide import turns
+from postroom.unattended.issues.decisions import Answer, Decline, FollowUp, Join, Mail, Skip, Stop, Wait
 from postroom.unattended.issues.events.event_state import record_of, remark_of
-from postroom.unattended.issues.model import (
-    Answer,
-    Checks,
-    Decline,
-    FollowUp,
-    Join,
-    Mail,
-    Record,
-    Remark,
-    Skip,
-    Stop,
-    View,
-    Wait,
-    Work,
-    WorkRequest,
-)
+from postroom.unattended.issues.forge_view import Checks, Remark, View
+from postroom.unattended.issues.model import Work, WorkRequest
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.model import Line, OwnPull
+from postroom.unattended.issues.record import Record
 
 SUBJECT = "github:acme/shop#7"
 

@@ -16,7 +16,7 @@ from postroom.core.db import connect
 from postroom.core.db.copy import create_tables, open_side
 from postroom.server.tools import build_server
 from postroom.unattended.issues.effects import DAEMON
-from postroom.unattended.runners.job import RunFiles
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.status.visibility import Visibility
 from processes import until
 from server.pages.support import ORIGIN, OWN, press, read, read_text

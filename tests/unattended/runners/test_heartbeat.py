@@ -8,7 +8,7 @@ import pytest
 
 from postroom.core.redaction import Redactor
 from postroom.errors import NotFound, Unavailable
-from postroom.unattended.runners.job import RunFiles
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.supervision.heartbeat import Heartbeat
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.timeline import Timeline

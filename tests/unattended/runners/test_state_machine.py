@@ -6,7 +6,8 @@ import pytest
 
 from postroom.programs import ProgramResult, Trouble, TroubleKind, Usage
 from postroom.programs.turn import Turn
-from postroom.unattended.runners.job import Directive, Job, Policy, RunnerConfig, Slot, Start, Take, Task
+from postroom.unattended.runners.job import Job, Policy, RunnerConfig, Slot, Start, Take, Task
+from postroom.unattended.runners.progress import Directive
 from postroom.unattended.runners.supervision import state_machine
 from postroom.unattended.runners.supervision.step_types import (
     Edited,

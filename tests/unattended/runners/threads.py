@@ -9,7 +9,8 @@ from postroom.core.address import ADMIN_TOKEN, SOCKET, Daemon
 from postroom.core.request import call_with_headers
 from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.errors import NotFound
-from postroom.unattended.runners.job import Job, RunFiles
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.supervisor import supervise
 
 

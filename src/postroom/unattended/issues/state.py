@@ -20,10 +20,11 @@ from postroom.sources.polling.model import Poll
 from postroom.sources.settings import Source
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.effects import PULL_MARKER
-from postroom.unattended.issues.model import Checks, Record, Remark, View
+from postroom.unattended.issues.forge_view import Checks, Remark, View
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore
 
 _COMMIT = re.compile(r"[0-9a-f]{40,64}")

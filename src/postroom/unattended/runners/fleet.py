@@ -31,8 +31,8 @@ from postroom.sandbox.wrapper import SHARED_SOCKET, share_socket
 from postroom.unattended.runners.configuration.budget import DailyBudget
 from postroom.unattended.runners.configuration.gaps import Gap, find_gaps
 from postroom.unattended.runners.configuration.variants import agents_of, isolation_of, tried_commands, written_settings
-from postroom.unattended.runners.job import base_holder_of
 from postroom.unattended.runners.model import Pause
+from postroom.unattended.runners.progress import base_holder_of
 from postroom.unattended.runners.workspaces import disk
 from postroom.unattended.runners.workspaces.free_space import make_room
 from postroom.unattended.runners.workspaces.workspace import check_copy_paths

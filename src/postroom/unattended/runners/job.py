@@ -1,23 +1,19 @@
-"""What the daemon and a supervisor exchange. Only the standard library is used, so that supervisors start quickly."""
+"""The job file, which tells a supervisor what to run. It loads no large library, so that supervisors start quickly."""
 
 import hashlib
 import json
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
-from typing import Any, Literal, TypedDict
+from typing import Any, TypedDict
 
 from postroom.checking.findings import Finding
 from postroom.core.files import write_atomically
 from postroom.core.work import select_fields
-from postroom.sandbox.cleanup import Marker
 from postroom.sandbox.config import SandboxConfig
+from postroom.unattended.runners.run_files import RunFiles
 
-Ending = Literal["done", "failed", "released", "asked"]
-ClaimState = Literal["claimed", "done", "lost"]
 TASK_FOLLOWS = "What follows comes from others."
 """In a prompt, the rules end before this."""
-MAX_COUNT = 10**12
-"""The daemon refuses a report with more tokens or dollars."""
 
 
 class Inherited(TypedDict):
@@ -138,22 +134,6 @@ class Start:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Review:
-    """How far the runner's `reviewer` has read a subject's work, and what has come of its remarks."""
-
-    commit: str = ""
-    """The last one that it has reviewed to the end."""
-    findings: list[Finding] = field(default_factory=list)
-    tested_tree: str = ""
-    """The tree on which the tests of the findings have last run."""
-
-    @classmethod
-    def of(cls, values: dict[str, Any]) -> "Review":
-        findings = [Finding(**finding) for finding in values.get("findings", ())]
-        return cls(**values | {"findings": findings})
-
-
-@dataclass(frozen=True, kw_only=True)
 class Task:
     """What the agent is told, and the conversation that it continues."""
 
@@ -248,6 +228,14 @@ class Job:
         arguments["take"] = Take(**values["take"]) if values.get("take") else None
         return cls(**arguments)
 
+    def write(self) -> None:
+        """Write the job file, and the run's other files that must exist from its start."""
+        files = self.files
+        files.job.parent.mkdir(exist_ok=True)
+        files.log.touch()
+        files.sections.write_text(" ".join(self.task.sections))
+        write_atomically(files.job, json.dumps(asdict(self) | {"config": self.config.as_json()}), durable=True)
+
     @property
     def is_quarantined(self) -> bool:
         """Whether the run has a fork's code, and an isolation that can keep secrets from it."""
@@ -264,7 +252,7 @@ class Job:
         return not (self.start.must_pass or self.take)
 
     @property
-    def files(self) -> "RunFiles":
+    def files(self) -> RunFiles:
         return RunFiles(Path(self.config.data), self.id)
 
 
@@ -290,105 +278,6 @@ def _upgrade_from_0_4(flat: dict[str, Any]) -> dict[str, Any]:
     return flat | dict.fromkeys(("config", *_PARTS), part)
 
 
-@dataclass(kw_only=True)
-class Observations:
-    """What a supervisor has seen so far. The daemon validates this as `Progress`."""
-
-    phase: str | None = "prepare"
-    session: str | None = None
-    summary: str = ""
-    branch: str | None = None
-    base_commit: str | None = None
-    commit: str | None = None
-    changed: bool = False
-    other_branches: list[str] = field(default_factory=list)
-    check_command: str | None = None
-    check_exit_code: int | None = None
-    check_output: str | None = None
-    rounds: int = 0
-    warnings: list[str] = field(default_factory=list)
-    refusals: list[str] = field(default_factory=list)
-    rejections: list[str] = field(default_factory=list)
-    evidence: list[Finding] = field(default_factory=list)
-    review: Review | None = None
-    input_tokens: int = 0
-    cached_tokens: int = 0
-    output_tokens: int = 0
-    cost_usd: float | None = None
-    unreported_usd: float | None = None
-
-
-@dataclass(frozen=True, kw_only=True)
-class Directive:
-    """The daemon's answer to a supervisor's heartbeat."""
-
-    claim: ClaimState
-    proposals: int = 0
-    """How many outcomes the agent has proposed. The other fields describe the last one."""
-    outcome: Ending | None = None
-    note: str = ""
-    retry: bool = True
-    screenshots: list[str] | None = None
-    tests: dict[str, list[str]] | None = None
-    remarks: list[dict[str, Any]] | None = None
-    """The fields of those remarks of a review that have a test."""
-
-
-def base_holder_of(runner: str) -> str:
-    """Name the pause for a runner's broken base, which lasts beside its other pauses."""
-    return f"{runner} base"
-
-
-def marker_of(run_id: str) -> Marker:
-    """Return the variable by which any supervisor finds a run's processes."""
-    return Marker("POSTROOM_RUN", run_id)
-
-
-def side_marker_of(run_id: str) -> Marker:
-    """Return the same for the checks that run beside the agent, so that the end of either spares the other."""
-    return marker_of(f"{run_id}-verify")
-
-
 def section_key(text: str) -> str:
     """Return the key by which a conversation is known to have had a piece of a prompt."""
     return hashlib.sha256(text.encode(errors="replace")).hexdigest()[:16]
-
-
-class RunFiles:
-    """The files of one run in the data folder."""
-
-    def __init__(self, data: Path, id: str) -> None:
-        self.job = data / "runs" / f"{id}.json"
-        """Locked while a supervisor lives, and deleted once the daemon has its report."""
-        self.log = self.job.with_suffix(".log")
-        self.log_copy = self.job.with_suffix(".copy.log")
-        """The log of another machine's run, once it has been read here."""
-        self.timeline = self.job.with_suffix(".timeline")
-        self.started = self.job.with_suffix(".started")
-        """Exists once a supervisor has started."""
-        self.report = self.job.with_suffix(".report")
-        """The report, until the daemon has it."""
-        self.usage = self.job.with_suffix(".usage")
-        """What the run has used so far, for the supervisor that replaces a killed one."""
-        self.task = self.job.with_suffix(".task")
-        """What the agent was told at first."""
-        self.sections = self.job.with_suffix(".sections")
-        """The keys of what its conversation knows after that."""
-        self.requests = self.job.with_suffix(".requests")
-        """A folder with the agent's requests for a report, during its turn."""
-        self.images = self.job.with_suffix(".images")
-        """A folder with the images of the task, outside the workspace."""
-        self.screenshots = self.job.with_suffix(".screenshots")
-        """A folder with the pictures that the run's evidence names."""
-
-    def write_job(self, job: Job) -> None:
-        self.job.parent.mkdir(exist_ok=True)
-        self.log.touch()
-        self.sections.write_text(" ".join(job.task.sections))
-        write_atomically(self.job, json.dumps(asdict(job) | {"config": job.config.as_json()}), durable=True)
-
-    def write_usage(self, usage: dict[str, Any]) -> None:
-        write_atomically(self.usage, json.dumps(usage))
-
-    def write_report(self, report: dict[str, Any]) -> None:
-        write_atomically(self.report, json.dumps(report), durable=True)

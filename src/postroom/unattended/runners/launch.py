@@ -14,7 +14,7 @@ from postroom.core.caller import SESSIONS
 from postroom.core.version import VERSION
 from postroom.sandbox.config import Environment
 from postroom.unattended.runners.fork_server import Descriptors, ForkServer
-from postroom.unattended.runners.job import RunFiles
+from postroom.unattended.runners.run_files import RunFiles
 
 KEEP_S = 14 * 86_400
 

@@ -15,7 +15,8 @@ from postroom.core.fields import Input, Note, Time, to_datetime
 from postroom.core.work import Work
 from postroom.forges.model import Attachment
 from postroom.unattended.runners.configuration.gaps import Gap
-from postroom.unattended.runners.job import MAX_COUNT, Review, section_key
+from postroom.unattended.runners.job import section_key
+from postroom.unattended.runners.progress import MAX_COUNT, Review
 
 Phase = Literal["prepare", "setup", "agent", "verify", "person", "check", "save", "evidence", "review"]
 RunnerStatus = Literal["idle", "running", "paused", "broken"]

@@ -15,8 +15,8 @@ from postroom.core.version import find_mismatch
 from postroom.errors import Conflict
 from postroom.queue.todos.requests import Pages
 from postroom.unattended.runners.active.verifying import request_report
-from postroom.unattended.runners.job import Directive
 from postroom.unattended.runners.model import DailyCost, Progress, Report, Run, RunnerView, TakeRequest
+from postroom.unattended.runners.progress import Directive
 from postroom.unattended.runners.report_requests import WorkReport
 from postroom.unattended.runners.service import PAGE, Runners
 

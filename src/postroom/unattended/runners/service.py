@@ -28,7 +28,6 @@ from postroom.unattended.runners.fleet import Fleet
 from postroom.unattended.runners.gates.model import IssueBudget
 from postroom.unattended.runners.gates.service import Gates
 from postroom.unattended.runners.handover import add_missing_work, list_earlier_work
-from postroom.unattended.runners.job import RunFiles
 from postroom.unattended.runners.launch import Launcher
 from postroom.unattended.runners.machines.logs import SharedLogs
 from postroom.unattended.runners.machines.service import Machines
@@ -36,6 +35,7 @@ from postroom.unattended.runners.model import DailyCost, Run, RunnerView, StartD
 from postroom.unattended.runners.rechecks.base_pauses import BasePauses
 from postroom.unattended.runners.rechecks.rechecking import Rechecker
 from postroom.unattended.runners.rechecks.reproving import Reprover
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.scheduling.lost_mail import LostMail
 from postroom.unattended.runners.scheduling.scheduler import Scheduler
 from postroom.unattended.runners.status.costs import list_costs

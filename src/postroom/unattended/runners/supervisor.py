@@ -26,7 +26,9 @@ from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.model import Interrupted
 from postroom.unattended.runners import fork_server
-from postroom.unattended.runners.job import Job, RunFiles, marker_of, side_marker_of
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.process_markers import marker_of, side_marker_of
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.supervision.heartbeat import Connection, Heartbeat
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.supervision.person import Terminal

@@ -14,8 +14,8 @@ from engines import on_sqlite
 from postroom.checking.findings import Finding
 from postroom.unattended.issues.effects import DAEMON
 from postroom.unattended.issues.publishing.screenshots import ELSEWHERE
-from postroom.unattended.runners.job import RunFiles
 from postroom.unattended.runners.launch import delete_old_files
+from postroom.unattended.runners.run_files import RunFiles
 from requirements import require
 from server.pages.support import read
 from standins.forges.driver import PNG

@@ -10,20 +10,11 @@ from postroom.forges.model import Action, Activity, Issue, PullRequest, Ref, Rep
 from postroom.sources.settings import Source
 from postroom.unattended.issues.decide import reviews
 from postroom.unattended.issues.decide import theirs as rules
-from postroom.unattended.issues.model import (
-    Decline,
-    FollowUp,
-    PushMode,
-    Record,
-    Remark,
-    Review,
-    Skip,
-    Stop,
-    View,
-    Wait,
-    Work,
-)
+from postroom.unattended.issues.decisions import Decline, FollowUp, Review, Skip, Stop, Wait
+from postroom.unattended.issues.forge_view import Remark, View
+from postroom.unattended.issues.model import Work
 from postroom.unattended.issues.origin import Origin
+from postroom.unattended.issues.record import PushMode, Record
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 

@@ -1,7 +1,8 @@
 """Postroom's own words in a task: where the result will appear, and the ways to end."""
 
 from postroom.checking.review.answer import ANSWER_FORM
-from postroom.unattended.issues.model import FEEDBACK, REPAIR, PushMode, Record, Work
+from postroom.unattended.issues.model import FEEDBACK, REPAIR, Work
+from postroom.unattended.issues.record import PushMode, Record
 
 _NEW_COMMENTS = "New comments reach you automatically, as messages from postroom, and are part of the task."
 _QUESTION = "- A question, or a proposal that needs agreement first: call `ask`. You continue once it is answered."

@@ -10,7 +10,9 @@ from postroom.sources.polling.model import Poll
 from postroom.sources.providers.provider import prose
 from postroom.sources.rules import append_text
 from postroom.unattended.issues import state
-from postroom.unattended.issues.model import FEEDBACK, MENTION, Decline, Record, Skip, Work, WorkRequest
+from postroom.unattended.issues.decisions import Decline, Skip
+from postroom.unattended.issues.model import FEEDBACK, MENTION, Work, WorkRequest
+from postroom.unattended.issues.record import Record
 
 
 def digest_of(activity: Activity) -> str:

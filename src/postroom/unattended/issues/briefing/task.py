@@ -13,7 +13,8 @@ from postroom.forges.model import Issue
 from postroom.sources.providers.provider import prose
 from postroom.unattended.issues import state
 from postroom.unattended.issues.briefing.thread import ShownRemark, VisibleThread
-from postroom.unattended.issues.model import CATCH_UP, FEEDBACK, FOLLOW_UPS, ISSUE, PushMode, Record, Work
+from postroom.unattended.issues.model import CATCH_UP, FEEDBACK, FOLLOW_UPS, ISSUE, Work
+from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.issues.results import read_review, summary_of
 from postroom.unattended.runners.model import Section
 

@@ -14,8 +14,9 @@ from postroom.forges.model import Action, Activity, AttachedFile, Issue, Ref
 from postroom.sources.polling.model import Poll
 from postroom.sources.providers.provider import prose
 from postroom.unattended.issues import decide, state
-from postroom.unattended.issues.model import ISSUE, Record, Work
+from postroom.unattended.issues.model import ISSUE, Work
 from postroom.unattended.issues.notices import wording
+from postroom.unattended.issues.record import Record
 
 MAX_COMMENTS = 100
 MAX_CHARACTERS = 60_000

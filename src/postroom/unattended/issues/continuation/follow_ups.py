@@ -16,12 +16,15 @@ from postroom.sources.rules import fit_key
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.continuation import merges
 from postroom.unattended.issues.decide import parts
+from postroom.unattended.issues.decisions import Decline, FollowUp, Review
+from postroom.unattended.issues.forge_view import Remark
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import FEEDBACK, PART, REPAIR, REVIEW, Decline, FollowUp, Record, Remark, Review
+from postroom.unattended.issues.model import FEEDBACK, PART, REPAIR, REVIEW
 from postroom.unattended.issues.notices import wording
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore
 
 

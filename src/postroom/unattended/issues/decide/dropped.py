@@ -7,7 +7,10 @@ from postroom.forges.feedback import asks_for_changes
 from postroom.forges.model import Action
 from postroom.unattended.issues.decide import theirs
 from postroom.unattended.issues.decide.remarks import screen
-from postroom.unattended.issues.model import FEEDBACK, ISSUE, Record, Remark, Skip, Work, WorkRequest, milliseconds
+from postroom.unattended.issues.decisions import Skip
+from postroom.unattended.issues.forge_view import Remark
+from postroom.unattended.issues.model import FEEDBACK, ISSUE, Work, WorkRequest, milliseconds
+from postroom.unattended.issues.record import Record
 
 
 def requests_in(record: Record, work: Work) -> list[WorkRequest]:

@@ -6,7 +6,8 @@ from postroom.forges.accounts import has_name
 from postroom.forges.model import Action
 from postroom.sources.settings import Source
 from postroom.unattended.issues.decide import theirs
-from postroom.unattended.issues.model import CATCH_UP, FOLLOW_UPS, SECOND_MS, Record, Work, milliseconds
+from postroom.unattended.issues.model import CATCH_UP, FOLLOW_UPS, SECOND_MS, Work, milliseconds
+from postroom.unattended.issues.record import Record
 
 
 def withdrawal(record: Record, work: Work) -> str:

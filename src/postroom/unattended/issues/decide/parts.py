@@ -5,8 +5,9 @@ from collections.abc import Sequence
 
 from postroom.queue.todos.model import Todo
 from postroom.unattended.issues import decide, results
-from postroom.unattended.issues.model import Decline, FollowUp, Record, Skip
+from postroom.unattended.issues.decisions import Decline, FollowUp, Skip
 from postroom.unattended.issues.pulls.model import OwnPull
+from postroom.unattended.issues.record import Record
 
 MAX_PARTS = 10
 DECIDED = "next part"

@@ -4,7 +4,8 @@ from postroom.core.db import Database
 from postroom.forges.accounts import has_name
 from postroom.queue.todos.model import Todo
 from postroom.sources.trust import plan_label_for
-from postroom.unattended.issues.model import ISSUE, PushMode, Record
+from postroom.unattended.issues.model import ISSUE
+from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.runners.gates.model import needs_plan
 from postroom.unattended.runners.gates.service import Gates
 from postroom.unattended.runners.model import PlanRequest

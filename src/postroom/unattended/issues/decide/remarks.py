@@ -10,22 +10,10 @@ from postroom.sources.settings import Source
 from postroom.unattended.issues.decide import reviews, theirs
 from postroom.unattended.issues.decide.ending import describe_ending, is_after_pull, issue_withdrawal
 from postroom.unattended.issues.decide.starts import is_over_daily_limit
-from postroom.unattended.issues.model import (
-    FEEDBACK,
-    REPAIR,
-    SECOND_MS,
-    Answer,
-    Decline,
-    FollowUp,
-    Join,
-    Mail,
-    Record,
-    Remark,
-    Review,
-    Skip,
-    Stop,
-    milliseconds,
-)
+from postroom.unattended.issues.decisions import Answer, Decline, FollowUp, Join, Mail, Review, Skip, Stop
+from postroom.unattended.issues.forge_view import Remark
+from postroom.unattended.issues.model import FEEDBACK, REPAIR, SECOND_MS, milliseconds
+from postroom.unattended.issues.record import Record
 
 _WELL_KNOWN = frozenset(["approve", "assign", "cc", "hold", "lgtm", "ok-to-test", "retest", "unassign", "unhold"])
 """Any other command may as well be a path, which can answer a question."""

@@ -6,7 +6,9 @@ from postroom.forges.feedback import MAX_CONFLICT_REPAIRS, MAX_ROUNDS, list_fail
 from postroom.forges.model import Check, CheckState
 from postroom.sources.settings import Source
 from postroom.unattended.issues.decide.ending import issue_withdrawal
-from postroom.unattended.issues.model import REPAIR, Decline, FollowUp, Record, Skip, Stop, Wait, Work
+from postroom.unattended.issues.decisions import Decline, FollowUp, Skip, Stop, Wait
+from postroom.unattended.issues.model import REPAIR, Work
+from postroom.unattended.issues.record import Record
 
 
 def failed_checks(source: Source, results: Sequence[Check]) -> list[Check]:

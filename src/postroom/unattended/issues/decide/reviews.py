@@ -8,7 +8,9 @@ from postroom.sources.mentions import is_review_command
 from postroom.sources.settings import Source
 from postroom.unattended.issues.decide import theirs
 from postroom.unattended.issues.decide.starts import is_over_daily_limit
-from postroom.unattended.issues.model import Decline, Record, Remark, Review, Skip
+from postroom.unattended.issues.decisions import Decline, Review, Skip
+from postroom.unattended.issues.forge_view import Remark
+from postroom.unattended.issues.record import Record
 
 
 def requested_reviewer(source: Source, activity: Activity, account: str) -> str:

@@ -10,9 +10,10 @@ from postroom.sources.model import Facts
 from postroom.sources.providers.provider import prose, text
 from postroom.sources.settings import Source
 from postroom.unattended.issues.decide.ending import issue_withdrawal
-from postroom.unattended.issues.model import FOLLOW_UPS, ISSUE, MENTION, REVIEW, Record, Work
+from postroom.unattended.issues.model import FOLLOW_UPS, ISSUE, MENTION, REVIEW, Work
 from postroom.unattended.issues.origin import Origin, facts_of
 from postroom.unattended.issues.pulls.model import OwnPull
+from postroom.unattended.issues.record import Record
 
 
 def exceeds_open_pull_request_limit(source: Source, pulls: Sequence[OwnPull], others: int) -> bool:

@@ -9,20 +9,10 @@ from postroom.forges.tokens import is_gh
 from postroom.sources.mentions import find_mentions
 from postroom.sources.rehearsals import REHEARSAL
 from postroom.sources.settings import Source
-from postroom.unattended.issues.model import (
-    FOLLOW_UPS,
-    ISSUE,
-    MENTION,
-    Decline,
-    FollowUp,
-    Record,
-    Remark,
-    Skip,
-    Stop,
-    Wait,
-    Work,
-    milliseconds,
-)
+from postroom.unattended.issues.decisions import Decline, FollowUp, Skip, Stop, Wait
+from postroom.unattended.issues.forge_view import Remark
+from postroom.unattended.issues.model import FOLLOW_UPS, ISSUE, MENTION, Work, milliseconds
+from postroom.unattended.issues.record import Record
 from postroom.unattended.runners.model import TAKE
 
 ASKS_FOR_PUSH = (ISSUE, MENTION, TAKE, "follow-up", *FOLLOW_UPS)

@@ -6,8 +6,10 @@ Merging a pull request undoes the repairs of all that overlap with it, so those 
 import json
 from typing import NamedTuple
 
-from postroom.unattended.issues.model import FEEDBACK, REPAIR, Decline, FollowUp, Record, Skip, Stop, Wait
+from postroom.unattended.issues.decisions import Decline, FollowUp, Skip, Stop, Wait
+from postroom.unattended.issues.model import FEEDBACK, REPAIR
 from postroom.unattended.issues.pulls.model import Line, OwnPull, Turn
+from postroom.unattended.issues.record import Record
 
 HOUR_MS = 3_600_000
 TURN_HOURS = 4

@@ -6,8 +6,8 @@ from postroom.sources.access import FORGE_KINDS, TRACKER_KINDS
 from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
 from postroom.unattended.issues.destinations.routing import read_lineage
-from postroom.unattended.issues.model import Record
 from postroom.unattended.issues.outlets import Outlet
+from postroom.unattended.issues.record import Record
 from postroom.unattended.runners.status.visibility import (
     CONFIDENTIAL_ISSUE,
     CONFIDENTIAL_PROVIDERS,

@@ -7,8 +7,10 @@ from postroom.forges.accounts import has_bot_name, has_name
 from postroom.forges.model import Action, Activity, Issue, Ref
 from postroom.sources.model import Facts
 from postroom.sources.settings import Source
-from postroom.unattended.issues.model import SECOND_MS, Record, Remark, View, Work
+from postroom.unattended.issues.forge_view import Remark, View
+from postroom.unattended.issues.model import SECOND_MS, Work
 from postroom.unattended.issues.origin import Origin
+from postroom.unattended.issues.record import Record
 
 _NOW = datetime(9999, 1, 1, tzinfo=UTC)
 """An event that arrives is later than all that is stored."""

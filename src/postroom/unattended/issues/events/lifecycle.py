@@ -20,10 +20,11 @@ from postroom.sources.store import WebhookStore
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.events import priorities
 from postroom.unattended.issues.events.event_state import record_of, remark_of
-from postroom.unattended.issues.model import ISSUE, MENTION, PART, SECOND_MS, Disposition, Record, Work, WorkRequest
+from postroom.unattended.issues.model import ISSUE, MENTION, PART, SECOND_MS, Disposition, Work, WorkRequest
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.notices.wording import label_awaits_approval
 from postroom.unattended.issues.origin import parse_origin
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.state import comment_key
 from postroom.unattended.issues.store import IssueStore, request_reconcile
 

@@ -7,8 +7,9 @@ from postroom.core.markup import code_span, prose
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.decide.dropped import worth_a_notice
 from postroom.unattended.issues.effects import Message, NewComment
-from postroom.unattended.issues.model import Record, WorkRequest
+from postroom.unattended.issues.model import WorkRequest
 from postroom.unattended.issues.origin import Origin
+from postroom.unattended.issues.record import Record
 
 
 def write_notices(record: Record, requests: Iterable[WorkRequest], reason: str) -> tuple[NewComment, ...]:

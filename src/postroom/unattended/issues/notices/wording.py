@@ -9,8 +9,9 @@ from postroom.forges.model import Check, Ref
 from postroom.queue.todos.model import Todo
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.effects import Message
-from postroom.unattended.issues.model import Record, Remark
+from postroom.unattended.issues.forge_view import Remark
 from postroom.unattended.issues.pulls.model import OwnPull
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.state import item_of
 
 IGNORE_CHECKS = "If no change can fix a check, list it in the source's `ignore_checks`."

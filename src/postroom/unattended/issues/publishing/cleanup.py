@@ -13,8 +13,9 @@ from postroom.queue.outbox.service import Outbox
 from postroom.sources.connections import Connections
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.continuation import merges
+from postroom.unattended.issues.forge_view import View
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import CATCH_UP, View
+from postroom.unattended.issues.model import CATCH_UP
 from postroom.unattended.issues.origin import Origin, open_forge, parse_origin
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls

@@ -21,12 +21,12 @@ from postroom.sources.connections import Connections
 from postroom.unattended.issues import results
 from postroom.unattended.issues.continuation.follow_ups import pull_notification
 from postroom.unattended.issues.effects import Link, NewComment, Publication, refresh_effect
-from postroom.unattended.issues.model import Record
 from postroom.unattended.issues.publishing import evidence, wording
 from postroom.unattended.issues.publishing.evidence_store import EvidenceStore
 from postroom.unattended.issues.publishing.work import DoneWork, default_title
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import Run

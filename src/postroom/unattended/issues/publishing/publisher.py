@@ -23,7 +23,7 @@ from postroom.unattended.issues.decide.plan_first import lacks_plan
 from postroom.unattended.issues.destinations import confidentiality, routing
 from postroom.unattended.issues.effects import DAEMON, Message, NewComment, Publication, Submission
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import FEEDBACK, ISSUE, REPAIR, PushMode, Record
+from postroom.unattended.issues.model import FEEDBACK, ISSUE, REPAIR
 from postroom.unattended.issues.notices import dropped
 from postroom.unattended.issues.notices.replies import reply_target
 from postroom.unattended.issues.notices.wording import IGNORE_CHECKS, unfinished
@@ -33,6 +33,7 @@ from postroom.unattended.issues.publishing.proposing import PullRequestWriter
 from postroom.unattended.issues.publishing.pushing import Pusher
 from postroom.unattended.issues.publishing.work import DoneWork
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.issues.store import IssueStore
 from postroom.unattended.issues.theirs import reading
 from postroom.unattended.issues.trackers import tracked

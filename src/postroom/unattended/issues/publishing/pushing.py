@@ -18,9 +18,10 @@ from postroom.unattended.issues.destinations import routing
 from postroom.unattended.issues.effects import DAEMON, Publication
 from postroom.unattended.issues.ledger.model import AUTO_MERGE, CONFIDENTIAL, SECRET, kind_of_hold
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import CATCH_UP, PushMode, Record
+from postroom.unattended.issues.model import CATCH_UP
 from postroom.unattended.issues.origin import facts_of
 from postroom.unattended.issues.publishing.work import DoneWork, default_title
+from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.issues.store import IssueStore
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.service import Runners

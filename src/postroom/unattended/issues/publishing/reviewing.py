@@ -12,9 +12,9 @@ from postroom.forges.accounts import handle
 from postroom.forges.model import NewLineComment, NewReview, PullRequest
 from postroom.sandbox.registries.diagnosis import command_to_agree
 from postroom.unattended.issues.effects import Message, NewComment, Publication
-from postroom.unattended.issues.model import Record
 from postroom.unattended.issues.publishing import evidence
 from postroom.unattended.issues.publishing.work import DoneWork
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.results import read_review
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import Run

@@ -10,8 +10,9 @@ from postroom.queue.outbox.model import Attempt
 from postroom.queue.todos.model import Todo
 from postroom.unattended.issues import results
 from postroom.unattended.issues.effects import PULL_MARKER
-from postroom.unattended.issues.model import PART, Record
+from postroom.unattended.issues.model import PART
 from postroom.unattended.issues.origin import Origin
+from postroom.unattended.issues.record import Record
 from postroom.unattended.runners.model import TAKE, Run
 
 

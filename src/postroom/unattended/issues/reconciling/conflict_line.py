@@ -9,7 +9,7 @@ from postroom.queue.todos.transitions import TodoTransaction
 from postroom.sources.polling.model import Poll
 from postroom.unattended.issues import state
 from postroom.unattended.issues.decide import turns
-from postroom.unattended.issues.model import View
+from postroom.unattended.issues.forge_view import View
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import subject_origin
 from postroom.unattended.issues.pulls.model import Line, OwnPull

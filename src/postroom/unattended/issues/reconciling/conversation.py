@@ -12,26 +12,15 @@ from postroom.queue.todos.transitions import TodoTransaction
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.briefing.rereading import digest_of
 from postroom.unattended.issues.continuation.follow_ups import FollowUps
-from postroom.unattended.issues.model import (
-    Answer,
-    Decline,
-    Disposition,
-    FollowUp,
-    Join,
-    Mail,
-    Record,
-    Remark,
-    Review,
-    Stop,
-    Work,
-    WorkRequest,
-    milliseconds,
-)
+from postroom.unattended.issues.decisions import Answer, Decline, FollowUp, Join, Mail, Review, Stop
+from postroom.unattended.issues.forge_view import Remark
+from postroom.unattended.issues.model import Disposition, Work, WorkRequest, milliseconds
 from postroom.unattended.issues.notices import wording
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore
 
 MAIL_KIND = "issue.comment"

@@ -6,9 +6,10 @@ from collections.abc import Sequence
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.decide.dropped import requests_in
-from postroom.unattended.issues.model import FEEDBACK, Record, WorkRequest
+from postroom.unattended.issues.model import FEEDBACK, WorkRequest
 from postroom.unattended.issues.notices.dropped import write_notices
 from postroom.unattended.issues.notices.replies import Replies
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore
 
 

@@ -19,24 +19,15 @@ from postroom.unattended.issues.continuation import merges
 from postroom.unattended.issues.continuation.follow_ups import FollowUps, queue_of, unaddressed_review_key
 from postroom.unattended.issues.decide.dropped import find_cut_off
 from postroom.unattended.issues.decide.turns import next_turn
+from postroom.unattended.issues.decisions import Decline, FollowUp, Review, Stop, Wait
 from postroom.unattended.issues.destinations import confidentiality
 from postroom.unattended.issues.effects import DAEMON, Submission, cleanup_effect
 from postroom.unattended.issues.events import priorities
 from postroom.unattended.issues.events.lifecycle import AGAIN
 from postroom.unattended.issues.events.recorder import Recorder
+from postroom.unattended.issues.forge_view import Remark, View
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import (
-    Decline,
-    FollowUp,
-    Record,
-    Remark,
-    Review,
-    Stop,
-    View,
-    Wait,
-    WorkRequest,
-    milliseconds,
-)
+from postroom.unattended.issues.model import WorkRequest, milliseconds
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.publishing.evidence_store import EvidenceStore
@@ -44,6 +35,7 @@ from postroom.unattended.issues.pulls.model import OwnPull, PullState, Turn
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.reconciling import drops, installations
 from postroom.unattended.issues.reconciling.conversation import RemarkHandler, request_for
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore, KnownEvent, request_reconcile
 from postroom.unattended.issues.trackers import tracked
 

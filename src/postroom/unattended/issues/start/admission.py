@@ -21,11 +21,12 @@ from postroom.sources.settings import Source
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.ledger.model import WaitCause
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import Record, Work
+from postroom.unattended.issues.model import Work
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin, parse_origin
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.reconciling.pacing import Pacing
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.start import blockers
 from postroom.unattended.issues.start.blockers import Blockers
 from postroom.unattended.issues.store import IssueStore

@@ -10,8 +10,9 @@ from postroom.queue.todos.model import Todo
 from postroom.sources.service import proves_own_code
 from postroom.sources.settings import Source
 from postroom.unattended.issues.destinations import fetching
-from postroom.unattended.issues.model import FEEDBACK, PART, REPAIR, Record, Work
+from postroom.unattended.issues.model import FEEDBACK, PART, REPAIR, Work
 from postroom.unattended.issues.origin import Origin, facts_of
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.theirs import starting as theirs
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import StartDecision

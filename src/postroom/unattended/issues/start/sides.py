@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from postroom.queue.todos.model import Todo
 from postroom.sources.polling.model import Poll
-from postroom.unattended.issues.model import Record
+from postroom.unattended.issues.record import Record
 from postroom.unattended.runners.model import TAKE
 
 

@@ -24,8 +24,9 @@ from postroom.unattended.issues.briefing import guidance
 from postroom.unattended.issues.destinations import confidentiality, fetching, routing
 from postroom.unattended.issues.effects import describe
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import FEEDBACK, ISSUE, REPAIR, PushMode, Record, Work
+from postroom.unattended.issues.model import FEEDBACK, ISSUE, REPAIR, Work
 from postroom.unattended.issues.origin import Origin, facts_of, open_forge, open_tracker, origin_of
+from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.commits import base_to_merge, obtain, with_requested_commit, with_target
 from postroom.unattended.issues.start.sides import Side, is_for_agent

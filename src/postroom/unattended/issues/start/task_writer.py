@@ -16,8 +16,9 @@ from postroom.unattended.issues.briefing import task
 from postroom.unattended.issues.briefing.thread import VisibleThread, read_thread
 from postroom.unattended.issues.decide.plan_first import read_plan_request
 from postroom.unattended.issues.effects import DAEMON
-from postroom.unattended.issues.model import FEEDBACK, REPAIR, SECOND_MS, Record, Work, milliseconds
+from postroom.unattended.issues.model import FEEDBACK, REPAIR, SECOND_MS, Work, milliseconds
 from postroom.unattended.issues.reconciling.conversation import RemarkHandler
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.store import IssueStore

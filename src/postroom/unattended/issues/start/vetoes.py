@@ -12,9 +12,11 @@ from postroom.queue.todos.service import Todos
 from postroom.unattended.issues import decide
 from postroom.unattended.issues.briefing.rereading import reread
 from postroom.unattended.issues.continuation import redoing
-from postroom.unattended.issues.model import CATCH_UP, Decline, Record, Work
+from postroom.unattended.issues.decisions import Decline
+from postroom.unattended.issues.model import CATCH_UP, Work
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.theirs import starting as theirs

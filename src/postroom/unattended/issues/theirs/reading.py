@@ -8,8 +8,10 @@ from postroom.forges.feedback import read_reports
 from postroom.forges.model import PullRequest
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.decide import theirs as rules
-from postroom.unattended.issues.model import Record, View, Work
+from postroom.unattended.issues.forge_view import View
+from postroom.unattended.issues.model import Work
 from postroom.unattended.issues.notices import wording
+from postroom.unattended.issues.record import Record
 
 
 async def with_destination(host: CodeHost, record: Record, work: Work) -> Record:

@@ -11,7 +11,8 @@ from postroom.unattended.issues import decide
 from postroom.unattended.issues.decide import theirs as rules
 from postroom.unattended.issues.destinations import fetching
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import FEEDBACK, ISSUE, MENTION, REPAIR, Record, Work
+from postroom.unattended.issues.model import FEEDBACK, ISSUE, MENTION, REPAIR, Work
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.theirs import reading
 from postroom.unattended.runners.model import StartDecision
 

@@ -24,10 +24,13 @@ from postroom.sources.settings import Source
 from postroom.unattended.issues import decide, state
 from postroom.unattended.issues.decide import reviews
 from postroom.unattended.issues.decide import theirs as rules
-from postroom.unattended.issues.model import REPAIR, FollowUp, Record, Stop, View, Wait, milliseconds
+from postroom.unattended.issues.decisions import FollowUp, Stop, Wait
+from postroom.unattended.issues.forge_view import View
+from postroom.unattended.issues.model import REPAIR, milliseconds
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore, PullKey, request_reconcile
 from postroom.unattended.issues.theirs import reading
 

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from postroom.core.db import Database
 from postroom.forges.accounts import has_name
 from postroom.queue.todos.model import Todo
-from postroom.unattended.issues.model import Record
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore, PullKey
 
 

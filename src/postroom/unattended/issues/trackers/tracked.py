@@ -15,8 +15,8 @@ from postroom.forges.tracker import Tracker
 from postroom.sources.connections import Connections
 from postroom.sources.polling.model import Poll
 from postroom.unattended.issues import state
+from postroom.unattended.issues.forge_view import Tracked, View
 from postroom.unattended.issues.ledger.store import Ledger
-from postroom.unattended.issues.model import Tracked, View
 from postroom.unattended.issues.origin import Origin, parse_origin
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.store import IssueStore

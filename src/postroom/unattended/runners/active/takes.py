@@ -13,9 +13,10 @@ from postroom.queue.todos.model import Todo
 from postroom.queue.todos.requests import Draft, Outcome
 from postroom.queue.todos.transitions import TodoTransaction
 from postroom.unattended.runners.fleet import RunnerProgram
-from postroom.unattended.runners.job import RunFiles, Take
+from postroom.unattended.runners.job import Take
 from postroom.unattended.runners.launch import KEEP_S
 from postroom.unattended.runners.model import TAKE, Run
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.scheduling.scheduler import LEASE_S, Scheduler
 
 STOP_TIMEOUT_S = 50

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from postroom.core.auth.model import Caller
 from postroom.errors import Forbidden
-from postroom.unattended.runners.job import RunFiles
 from postroom.unattended.runners.report_requests import POLL_S, ReportRequests, WorkReport
+from postroom.unattended.runners.run_files import RunFiles
 
 WAIT_S = 50.0
 """Several agent programs give up on a tool after a minute."""

@@ -9,8 +9,8 @@ from tempfile import TemporaryDirectory
 
 from postroom.core.db import Database
 from postroom.core.db.tasks import logging_errors
-from postroom.unattended.runners.job import RunFiles
 from postroom.unattended.runners.launch import KEEP_S
+from postroom.unattended.runners.run_files import RunFiles
 
 PART_BYTES = 1024 * 1024
 SHARE_EVERY_S = 3.0

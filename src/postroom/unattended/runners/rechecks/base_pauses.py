@@ -12,7 +12,7 @@ from postroom.core.settings import Runner
 from postroom.errors import Conflict
 from postroom.git import remotes
 from postroom.git.repository import Repository
-from postroom.unattended.runners.job import base_holder_of
+from postroom.unattended.runners.progress import base_holder_of
 from postroom.unattended.runners.rechecks.recheck_model import RecheckRequest
 from postroom.unattended.runners.rechecks.rechecking import Rechecker
 from postroom.unattended.runners.rechecks.reproving import Credentials

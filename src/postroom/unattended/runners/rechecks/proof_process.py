@@ -14,7 +14,8 @@ from postroom.sandbox import child_process
 from postroom.sandbox.cleanup import end_processes
 from postroom.sandbox.config import Environment
 from postroom.sandbox.model import Interrupted
-from postroom.unattended.runners.job import RunnerConfig, marker_of
+from postroom.unattended.runners.job import RunnerConfig
+from postroom.unattended.runners.process_markers import marker_of
 from postroom.unattended.runners.workspaces.disk import CheckFolder
 
 

@@ -35,8 +35,10 @@ from postroom.sandbox.cleanup import end_processes
 from postroom.sandbox.config import Environment
 from postroom.sandbox.isolation import Unavailable
 from postroom.sandbox.model import Interrupted, Log
-from postroom.unattended.runners.job import RunFiles, RunnerConfig, marker_of
+from postroom.unattended.runners.job import RunnerConfig
+from postroom.unattended.runners.process_markers import marker_of
 from postroom.unattended.runners.rechecks.recheck_model import RecheckJob, RecheckRequest, RecheckResult
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.timeline import Timeline
 from postroom.unattended.runners.workspaces.disk import CheckFolder

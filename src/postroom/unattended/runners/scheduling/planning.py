@@ -19,8 +19,9 @@ from postroom.queue.todos.model import Todo
 from postroom.unattended.runners.configuration.variants import agents_of, config_of
 from postroom.unattended.runners.fleet import RunnerProgram
 from postroom.unattended.runners.handover import PlanStep
-from postroom.unattended.runners.job import Inherited, Job, Policy, RunFiles, Slot, Start, Take, Task
+from postroom.unattended.runners.job import Inherited, Job, Policy, Slot, Start, Take, Task
 from postroom.unattended.runners.model import Run, StartDecision
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.scheduling.prompt import list_rules, list_sections, summarize, write_prompt
 
 

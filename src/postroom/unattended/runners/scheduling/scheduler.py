@@ -31,9 +31,10 @@ from postroom.unattended.runners.fleet import Fleet, Member, RunnerProgram
 from postroom.unattended.runners.gates.model import Gate
 from postroom.unattended.runners.gates.service import Gates
 from postroom.unattended.runners.handover import add_missing_work, find_step
-from postroom.unattended.runners.job import Job, RunFiles, Take
+from postroom.unattended.runners.job import Job, Take
 from postroom.unattended.runners.machines.service import Machines
 from postroom.unattended.runners.model import Pause, Run, StartDecision
+from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.scheduling.backlog import Backlog, Candidate
 from postroom.unattended.runners.scheduling.lost_mail import LostMail
 from postroom.unattended.runners.scheduling.planning import build_job, without_postponements
@@ -290,7 +291,7 @@ class Scheduler:
             self._launching.remove(job.id)
 
     async def _launch(self, runner: Runner, job: Job, todo: Todo, decision: StartDecision) -> str | None:
-        await asyncio.to_thread(job.files.write_job, job)
+        await asyncio.to_thread(job.write)
         await asyncio.to_thread(save_images, decision.images, job.files.images)
         refusal = await self.store.start(
             runner,

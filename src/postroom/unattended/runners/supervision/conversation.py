@@ -14,7 +14,8 @@ from postroom.programs import Parser, Program, ProgramResult, TroubleKind, Usage
 from postroom.programs.turn import Turn, TurnRequest, take_turn
 from postroom.sandbox.isolation import Isolation
 from postroom.sandbox.shell import Shell
-from postroom.unattended.runners.job import MAX_COUNT, Job
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.progress import MAX_COUNT
 from postroom.unattended.runners.supervision.agent_workspace import AgentWorkspace
 from postroom.unattended.runners.supervision.heartbeat import Heartbeat
 from postroom.unattended.runners.supervision.journal import Journal

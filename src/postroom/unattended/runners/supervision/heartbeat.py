@@ -8,7 +8,8 @@ from dataclasses import asdict
 from typing import Any
 
 from postroom.errors import PostroomError, Unavailable
-from postroom.unattended.runners.job import Directive, Job
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.progress import Directive
 from postroom.unattended.runners.supervision.journal import Journal
 
 INTERVAL_S = 2.0

@@ -13,7 +13,8 @@ from postroom.checking.reporting.api import IS_DATA, advise, render_text
 from postroom.sandbox.cleanup import beside_command, end_processes
 from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.shell import Shell
-from postroom.unattended.runners.job import Job, side_marker_of
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.process_markers import side_marker_of
 from postroom.unattended.runners.report_requests import POLL_S, ReportRequests, WorkReport
 from postroom.unattended.runners.supervision.checking import RunChecks
 from postroom.unattended.runners.supervision.journal import Journal

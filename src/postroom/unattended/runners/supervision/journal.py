@@ -7,7 +7,7 @@ from typing import BinaryIO
 from postroom.core.redaction import Redactor
 from postroom.sandbox.model import CommandResult, Log
 from postroom.sandbox.shell import describe_refusal
-from postroom.unattended.runners.job import Observations
+from postroom.unattended.runners.progress import Observations
 from postroom.unattended.runners.timeline import Timeline
 
 

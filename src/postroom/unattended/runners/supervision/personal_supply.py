@@ -13,7 +13,8 @@ from postroom.programs.delivery import BridgedServer, Delivery
 from postroom.programs.personal.bridge import CLIENT, Bridge
 from postroom.programs.personal.server_secrets import find_secrets
 from postroom.sandbox.config import Environment
-from postroom.unattended.runners.job import Job, marker_of
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.process_markers import marker_of
 from postroom.unattended.runners.supervision.home_edits import setting_edits_aside
 from postroom.unattended.runners.supervision.journal import Journal
 

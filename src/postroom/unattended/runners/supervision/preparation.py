@@ -16,7 +16,8 @@ from postroom.sandbox.isolation import Area
 from postroom.sandbox.kinds import isolation_for
 from postroom.sandbox.lookup import CommandLookup
 from postroom.sandbox.shell import Shell
-from postroom.unattended.runners.job import TASK_FOLLOWS, Job, marker_of, section_key
+from postroom.unattended.runners.job import TASK_FOLLOWS, Job, section_key
+from postroom.unattended.runners.process_markers import marker_of
 from postroom.unattended.runners.supervision.agent_workspace import AgentWorkspace
 from postroom.unattended.runners.supervision.checking import RunChecks, open_check_workspace
 from postroom.unattended.runners.supervision.heartbeat import Heartbeat

@@ -3,7 +3,8 @@
 from postroom.checking.findings import with_review
 from postroom.checking.review.answer import Remark, read_message
 from postroom.checking.review.api import Reproducer, ReviewSession, describe_earlier, failed_review
-from postroom.unattended.runners.job import Directive, Job
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.progress import Directive
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.supervision.preparation import PreparedRun, insert_rules
 

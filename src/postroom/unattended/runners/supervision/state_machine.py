@@ -16,7 +16,8 @@ from dataclasses import dataclass, replace
 
 from postroom.programs import TroubleKind
 from postroom.sandbox.causes import find_cause
-from postroom.unattended.runners.job import Directive, Job, base_holder_of
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.progress import Directive, base_holder_of
 from postroom.unattended.runners.supervision.feedback import (
     FAILING_BASE,
     FAILING_BASE_FOR_PERSON,

@@ -6,7 +6,8 @@ from typing import Literal
 from postroom.core.work import Work
 from postroom.programs import Trouble, TroubleKind
 from postroom.programs.turn import Turn
-from postroom.unattended.runners.job import Directive, Ending, Job
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.progress import Directive, Ending
 from postroom.unattended.runners.workspaces.workspace import Saved
 
 

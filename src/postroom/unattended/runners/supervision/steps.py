@@ -13,7 +13,8 @@ from postroom.programs import ProgramResult, TroubleKind, program_for
 from postroom.programs.turn import Turn
 from postroom.sandbox.config import Environment
 from postroom.sandbox.kinds import isolation_for
-from postroom.unattended.runners.job import Directive, Job
+from postroom.unattended.runners.job import Job
+from postroom.unattended.runners.progress import Directive
 from postroom.unattended.runners.supervision import briefing
 from postroom.unattended.runners.supervision.agent_workspace import describe_unsaved
 from postroom.unattended.runners.supervision.conversation import AgentConversation

@@ -22,7 +22,8 @@ from postroom.core.untrusted import UntrustedFolder
 from postroom.git.merging import merge_commit
 from postroom.git.repository import GitError
 from postroom.sandbox.model import Log
-from postroom.unattended.runners.job import TASK_FOLLOWS, Job, Review
+from postroom.unattended.runners.job import TASK_FOLLOWS, Job
+from postroom.unattended.runners.progress import Review
 from postroom.unattended.runners.supervision.conversation import AgentConversation
 from postroom.unattended.runners.supervision.journal import Journal
 from postroom.unattended.runners.supervision.preparation import PreparedRun
