@@ -11,7 +11,7 @@ from postroom.cli.terminal import Terminal
 from postroom.errors import PostroomError
 from postroom.unattended.onboarding.options import Options
 from postroom.unattended.onboarding.plan import KINDS
-from postroom.unattended.rehearsal.course import Rehearsal
+from postroom.unattended.rehearsal.command import Rehearsal
 
 _ENDINGS = (signal.SIGTERM, signal.SIGHUP)
 

@@ -141,7 +141,7 @@ class Services(CoreServices):
             notifications=self.notifications,
         )
         self.rechecks = Rechecks(outbox=self.outbox, runners=self.runners, sources=self.sources)
-        wait_notices = WaitNotices(waits=waits, outlets=self.issues.outlets, replies=self.issues.replies)
+        wait_notices = WaitNotices(waits=waits, writebacks=self.issues.writebacks, replies=self.issues.replies)
         self.board = Board(self.todos, waits, read_budget=self.runners.read_issue_budget)
 
         receivers = Webhook(settings.webhook, self.agents)
@@ -158,7 +158,7 @@ class Services(CoreServices):
         self.ticks: list[Callable[[], Awaitable[None]]] = [
             SettingsUpgrade(settings.config, settings.data, database=database, queues=self.queues).tick,
             self.settings_watcher.tick,
-            self.issues.outlets.tick,
+            self.issues.writebacks.tick,
             self.notifications.share_targets,
             self.agents.tick,
             PaneWatcher(self.agents, panes.panes).tick,

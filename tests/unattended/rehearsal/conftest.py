@@ -1,8 +1,8 @@
 import pytest
 
 from leftovers import temporary_folder
-from postroom.unattended.rehearsal import retries, stage
-from unattended.rehearsal.scripted import ScriptedStage
+from postroom.unattended.rehearsal import environment, retries
+from unattended.rehearsal.scripted import ScriptedEnvironment
 from unattended.rehearsal.user import User
 
 
@@ -15,18 +15,18 @@ def user(tmp_path):
 
 @pytest.fixture
 def script_daemon(monkeypatch):
-    """Return a function after which the rehearsals on a stand-in have no real daemon. It returns their stages."""
+    """Return a function after which the rehearsals on a stand-in have no real daemon. It returns their environments."""
 
     def script(hosted, **options):
-        stages = []
+        environments = []
 
         def create(name):
-            stages.append(ScriptedStage(name, hosted, **options))
-            return stages[-1]
+            environments.append(ScriptedEnvironment(name, hosted, **options))
+            return environments[-1]
 
         hosted.server.late_reads = 0
         monkeypatch.setattr(retries, "WAITS_S", (0, 0, 0))
-        monkeypatch.setattr(stage, "Stage", create)
-        return stages
+        monkeypatch.setattr(environment, "RehearsalEnvironment", create)
+        return environments
 
     return script

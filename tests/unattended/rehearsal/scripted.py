@@ -1,14 +1,14 @@
-"""A stage without a daemon. `test_rehearse.py` holds it and the real one to the same outcome."""
+"""An environment without a daemon. `test_rehearse.py` holds it and the real one to the same outcome."""
 
 import re
 
 from postroom.core.markup import with_marker
 from postroom.unattended.rehearsal.agent import FILE, ask_for
-from postroom.unattended.rehearsal.stage import Stage
+from postroom.unattended.rehearsal.environment import RehearsalEnvironment
 from standins.forges.driver import git
 
 
-class ScriptedStage(Stage):
+class ScriptedEnvironment(RehearsalEnvironment):
     """At each poll, it publishes what the rehearsal has asked for on the forge's stand-in.
 
     With `problems` or a `publication_failure`, it starts runs but publishes nothing.

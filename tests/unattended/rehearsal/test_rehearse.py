@@ -9,9 +9,9 @@ import pytest
 from postroom.core.settings import Runner
 from postroom.forges.github import GitHub
 from postroom.forges.model import Ref
+from postroom.unattended.rehearsal.environment import TOKEN
 from postroom.unattended.rehearsal.names import Name
-from postroom.unattended.rehearsal.play import Play
-from postroom.unattended.rehearsal.stage import TOKEN
+from postroom.unattended.rehearsal.steps import RehearsalSteps
 from standins.forges.driver import git
 from unattended.rehearsal.user import STEPS, assert_is_clean, passed
 
@@ -84,7 +84,7 @@ def test_the_next_one_cleans_up_after_a_kill(github, script_daemon, user):
     script_daemon(github)
     github.server.failing_push = None
     github.label(github.open_issue(), elsewhere := f"postroom-rehearsal-{Name.new().id[:8]}{'0' * 8}")
-    with patch.object(Play, "clean_up", AsyncMock(return_value="")):  # a kill skips it
+    with patch.object(RehearsalSteps, "clean_up", AsyncMock(return_value="")):  # a kill skips it
         user.run(github, "rehearse", "--yes")
     github.reopen(Ref(number=2))  # as if the kill had come before its closing
     assert len(github.branches()) == 3
@@ -147,13 +147,13 @@ def test_a_contributor_rehearses_through_the_fork(hosted, script_daemon, user):
 
 
 def test_the_daemon_commits_as_the_users_runner_and_gets_no_file_with_the_token(github, script_daemon, user):
-    stages = script_daemon(github, publication_failure="this is far enough")
+    environments = script_daemon(github, publication_failure="this is far enough")
     user.run(github, "init", "--yes", "--no-service", "--no-trial", "--no-sandbox", "--program=true")
     file = user.data / "postroom.toml"
     file.write_text(file.read_text().replace("[[runner]]", "[[runner]]\nsign_off = true"))
     user.run(github, "rehearse", "--yes")
-    [stage] = stages
-    assert Runner(**stage.runner).sign_off
-    assert stage.source["token"] == f"env:{TOKEN}"
-    assert stage.source["require_label"]
-    assert not stage.source["push_to_pull_requests"]
+    [environment] = environments
+    assert Runner(**environment.runner).sign_off
+    assert environment.source["token"] == f"env:{TOKEN}"
+    assert environment.source["require_label"]
+    assert not environment.source["push_to_pull_requests"]

@@ -20,7 +20,7 @@ from postroom.errors import Invalid, Unavailable
 from postroom.queue.outbox.service import Outbox
 from postroom.queue.todos.service import LONGEST_GAP_MS
 from postroom.server.core_services import CoreServices
-from postroom.unattended.issues.outlets import Outlets
+from postroom.unattended.issues.writeback import Writebacks
 
 if TYPE_CHECKING:
     from postroom.queue.notifications.service import Notifications
@@ -38,7 +38,7 @@ class Services(CoreServices):
         super().__init__(database)
         self.clock_drift_s = _clock_drift_s()
         self.outbox = Outbox(self.todos, "embedded")
-        self.outlets = Outlets(self.outbox)
+        self.writebacks = Writebacks(self.outbox)
         self.is_observing = False
         self.notifications: Notifications | None = None
         self.callers: dict[str, Caller] = {}
@@ -58,7 +58,7 @@ class Services(CoreServices):
     async def tick(self) -> None:
         """Expire leases and end delays, unless a daemon runs: its observers must see those transitions."""
         await self.agents.record_seen()
-        await self._follow_outlets()
+        await self._follow_writebacks()
         await self._follow_notify_targets()
         await self.checked_attempts.refresh()
         drift_s = _clock_drift_s()
@@ -73,14 +73,14 @@ class Services(CoreServices):
             await self.schedules.tick()
         self.clock_drift_s = drift_s
 
-    async def _follow_outlets(self) -> None:
+    async def _follow_writebacks(self) -> None:
         """Store the replies and publications that transitions cause, once any daemon has such a source."""
-        await self.outlets.tick()
-        if self.outlets.all() and not self.is_observing:
+        await self.writebacks.tick()
+        if self.writebacks.all() and not self.is_observing:
             from postroom.unattended.issues.observer import observe  # it imports the forges, which few programs need
 
             self.is_observing = True
-            observe(self.outbox, self.outlets)
+            observe(self.outbox, self.writebacks)
 
     async def _follow_notify_targets(self) -> None:
         """Store the notifications that transitions cause, once any daemon has a target for them."""

@@ -37,7 +37,7 @@ class View:
     """The token's account."""
     is_complete: bool = True
     """False for what one event says. It may be late, so only its own changes count, and it names no `account`."""
-    theirs: PullRequest | None = None
+    external_pull: PullRequest | None = None
     """The pull request that `issue` is the conversation of, if it is one."""
     is_about_our_pull: bool = False
     """That pull request is Postroom's own after all, and so belongs to another subject."""

@@ -16,25 +16,25 @@ from postroom.unattended.issues.continuation import merges
 from postroom.unattended.issues.destinations import confidentiality
 from postroom.unattended.issues.effects import COMMENT, PUBLISH, Message, NewComment, Publication, Submission
 from postroom.unattended.issues.ledger.model import SECRET
-from postroom.unattended.issues.ledger.standing import is_reported
 from postroom.unattended.issues.ledger.store import Ledger
+from postroom.unattended.issues.ledger.subject_status import is_reported
 from postroom.unattended.issues.model import CATCH_UP, FEEDBACK, MENTION, REVIEW
 from postroom.unattended.issues.notices.replies import Replies, reply_target
 from postroom.unattended.issues.origin import Origin, facts_of, origin_of, parse_origin
-from postroom.unattended.issues.outlets import Outlet, Outlets
 from postroom.unattended.issues.publishing import wording
 from postroom.unattended.issues.publishing.delivery import PostedReply
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.store import IssueStore, request_reconcile
+from postroom.unattended.issues.writeback import Writeback, Writebacks
 from postroom.unattended.runners.gates.service import Gates
 
 
-def observe(outbox: Outbox, outlets: Outlets, is_runner_claim: Callable[[Todo], bool] = lambda _: False) -> None:
+def observe(outbox: Outbox, writebacks: Writebacks, is_runner_claim: Callable[[Todo], bool] = lambda _: False) -> None:
     """Subscribe to the transitions of this process."""
     effects = _Effects(
-        outbox=outbox, outlets=outlets, replies=Replies(outbox, outlets), is_runner_claim=is_runner_claim
+        outbox=outbox, writebacks=writebacks, replies=Replies(outbox, writebacks), is_runner_claim=is_runner_claim
     )
-    outbox.todos.observe(Observer(handle=effects.on_todos, kinds=_NeededKinds(outlets)))
+    outbox.todos.observe(Observer(handle=effects.on_todos, kinds=_NeededKinds(writebacks)))
     outbox.todos.observe(Observer(handle=effects.on_effects, kinds={"done", "dead", "cancelled"}, queues={OUTBOX}))
 
 
@@ -43,7 +43,7 @@ class _Effects:
     """Adds the outbox effects that follow from the transitions of todos, and of other effects."""
 
     outbox: Outbox
-    outlets: Outlets
+    writebacks: Writebacks
     replies: Replies
     is_runner_claim: Callable[[Todo], bool]
 
@@ -55,44 +55,46 @@ class _Effects:
         for transition in transitions:
             todo = transition.todo
             source, repository = routed.get(todo.id, ("", ""))
-            host = self.outlets.get(source)
+            host = self.writebacks.get(source)
             origin = parse_origin(host, todo.thread, repository) if host else origins[todo.id]
             if origin:
                 await self._on_transition(tx, origin, transition)
 
     def _origin_of(self, todo: Todo) -> Origin | None:
-        outlet = self.outlets.get(todo.source)
-        return origin_of(outlet, todo) if outlet else None
+        writeback = self.writebacks.get(todo.source)
+        return origin_of(writeback, todo) if writeback else None
 
     def _is_host(self, origin: Origin | None) -> bool:
-        outlet = self.outlets.get(origin.source) if origin else None
-        return outlet is not None and outlet.provider in FORGE_KINDS
+        writeback = self.writebacks.get(origin.source) if origin else None
+        return writeback is not None and writeback.provider in FORGE_KINDS
 
     async def _on_transition(self, tx: TodoTransaction, origin: Origin, transition: Transition) -> None:
         todo = transition.todo
         kind = transition.kind
-        outlet = self.outlets.get(origin.source)
-        assert outlet
-        if kind != "created" and any(other.responds for other in self.outlets.all()):
+        writeback = self.writebacks.get(origin.source)
+        assert writeback
+        if kind != "created" and any(other.responds for other in self.writebacks.all()):
             await _pass_on_requests(tx, origin, transition)
         if kind == "cancelled" and todo.kind in (FEEDBACK, CATCH_UP, MENTION, REVIEW):
             await request_reconcile(tx, origin.subject)  # which tells those who asked for it
         if not is_reported(todo):
             return
         if self._is_host(origin):
-            await confidentiality.note_event(tx, outlet, todo)
+            await confidentiality.note_event(tx, writeback, todo)
             await Ledger(tx).note_todo(origin, todo)
-            if kind == "done" and outlet.publish:
+            if kind == "done" and writeback.publish:
                 await self._submit(tx, origin, todo)
-        elif outlet.publish and outlet.provider in TRACKER_KINDS and not await Ledger(tx).get(origin.subject):
+        elif writeback.publish and writeback.provider in TRACKER_KINDS and not await Ledger(tx).get(origin.subject):
             await Ledger(tx).touch(origin, todo)  # it is listed while it waits, and gets its code host at the start
         if kind == "claimed" and todo.source == origin.source and self.is_runner_claim(todo):
             return  # the start may yet be postponed, so `before_start` reports it
         await self.replies.refresh(tx, origin)
         if kind in ("asked", "dead"):
-            await self._ask_for_help(tx, origin, outlet, transition)
+            await self._ask_for_help(tx, origin, writeback, transition)
 
-    async def _ask_for_help(self, tx: TodoTransaction, origin: Origin, outlet: Outlet, transition: Transition) -> None:
+    async def _ask_for_help(
+        self, tx: TodoTransaction, origin: Origin, writeback: Writeback, transition: Transition
+    ) -> None:
         """Post an agent's question or its final failure where the todo was asked for."""
         todo = transition.todo
         target = await self.replies.place_of(tx, await reply_target(OwnPulls(tx), origin, todo))
@@ -101,7 +103,7 @@ class _Effects:
             gate = await Gates(tx).find_open(todo)
             message = wording.gate(gate, todo) if gate else wording.question(todo, on_forge=on_forge)
         else:
-            responds = (self.outlets.get(target.source) or outlet).responds
+            responds = (self.writebacks.get(target.source) or writeback).responds
             needs_mention = target == origin and facts_of(todo).get("ref")  # the subject itself is a pull request
             message = wording.failure(todo, responds=responds and not needs_mention, on_forge=on_forge)
         await self.replies.comment(tx, target, message)
@@ -155,11 +157,11 @@ class _Effects:
     async def _explain_unpublished(self, tx: TodoTransaction, origin: Origin, effect: Todo) -> Message:
         """Return the comment on a publication that is held or has failed."""
         place = await self.replies.place_of(tx, origin)
-        outlet = self.outlets.get(place.source)
+        writeback = self.writebacks.get(place.source)
         entry = await Ledger(tx).get(origin.subject)
         if not (entry and entry.hold):
             return wording.unpublished(effect)
-        can_fix = bool(outlet and outlet.responds and place.item) and entry.hold.startswith(SECRET)
+        can_fix = bool(writeback and writeback.responds and place.item) and entry.hold.startswith(SECRET)
         return wording.held(origin.name, entry.held_for, can_fix=can_fix)
 
 
@@ -181,14 +183,14 @@ async def _pass_on_requests(tx: TodoTransaction, origin: Origin, transition: Tra
 class _NeededKinds:
     """A live view of the transitions that the sources need. Without any, the queue keeps its fast path."""
 
-    def __init__(self, outlets: Outlets) -> None:
-        self._outlets = outlets
+    def __init__(self, writebacks: Writebacks) -> None:
+        self._writebacks = writebacks
 
     def __iter__(self) -> Iterator[Kind]:
-        outlets = self._outlets.all()
-        if any(outlet.replies or outlet.responds for outlet in outlets):
+        writebacks = self._writebacks.all()
+        if any(writeback.replies or writeback.responds for writeback in writebacks):
             yield from get_args(Kind)
-        elif any(outlet.publish for outlet in outlets):
+        elif any(writeback.publish for writeback in writebacks):
             yield from ("done", "dead", "cancelled")
 
     def __contains__(self, kind: object) -> bool:

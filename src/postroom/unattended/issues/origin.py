@@ -12,7 +12,7 @@ from postroom.queue.todos.model import Todo
 from postroom.sources.access import FORGE_KINDS, TRACKER_KINDS
 from postroom.sources.connections import Connections
 from postroom.sources.settings import Source
-from postroom.unattended.issues.outlets import Outlet
+from postroom.unattended.issues.writeback import Writeback
 
 _REPOSITORY = r"\w[\w.+-]*(?:/\.*[\w+-][\w.+-]*)+"
 _THREADS = {
@@ -58,7 +58,7 @@ class Origin(Record):
         return self.model_copy(update={"item": f"!{number}"})
 
 
-def parse_origin(source: Source | Outlet, subject: str, repository: str = "") -> Origin | None:
+def parse_origin(source: Source | Writeback, subject: str, repository: str = "") -> Origin | None:
     """Return the origin that a subject names, or else that of a repository."""
     if source.provider not in _THREADS:
         return None
@@ -74,7 +74,7 @@ def subject_origin(source: Source, subject: str, repository: str) -> Origin:
     return parse_origin(source, subject) or Origin(source=source.name, subject=subject, repository=repository, item="")
 
 
-def origin_of(source: Source | Outlet, todo: Todo) -> Origin | None:
+def origin_of(source: Source | Writeback, todo: Todo) -> Origin | None:
     """Return a todo's origin. The sample of `source test` has none, since its repository and issue are made up."""
     facts = facts_of(todo)
     return None if facts.get("sample") else parse_origin(source, todo.thread, str(facts.get("repository", "")))

@@ -68,7 +68,7 @@ class Record:
     """Comments on the issue from before this time are context, not requests."""
     now: int = 0
     push_refusal: str | None = None
-    """Why the work at hand may not go to the branch of `theirs`, or "" if it may. None unless the forge was asked."""
+    """Why the work may not go to the branch of `external_pull`, or "" if it may. None unless the forge was asked."""
     tracked: "Record | None" = None
     """The same subject at its tracker, if that is not this code host. Each of the two has its own remarks and trust."""
 
@@ -78,12 +78,12 @@ class Record:
         return self.tracked or self
 
     @property
-    def theirs(self) -> PullRequest | None:
+    def external_pull(self) -> PullRequest | None:
         """The subject, if it is a person's pull request and the settings allow pushes to such.
 
-        Only `decide/` and `theirs/` ask this. Other code uses `destination`.
+        Only `decide/` and `external_pulls/` ask this. Other code uses `destination`.
         """
-        pull = self.forge.theirs
+        pull = self.forge.external_pull
         if pull and (self.source.takes_pulls or has_name(self.source.repair_authors, pull.author)):
             return pull
         return None
@@ -92,17 +92,21 @@ class Record:
     def destination(self) -> Destination:
         """Where the work at hand goes. A start and a publication first add the `push_refusal`."""
         ours = self.forge.pull
-        theirs = self.forge.theirs
-        if theirs and self.push_refusal == "":
+        external_pull = self.forge.external_pull
+        if external_pull and self.push_refusal == "":
             return Destination(
-                mode=PushMode.APPEND, reply_to=self.origin, pull=theirs, branch=theirs.head, base=theirs.base
+                mode=PushMode.APPEND,
+                reply_to=self.origin,
+                pull=external_pull,
+                branch=external_pull.head,
+                base=external_pull.base,
             )
         destination = Destination(mode=PushMode.OPEN, reply_to=self.origin, pull=ours)
-        if theirs:  # propose the change to that pull request's branch, if this repository has it
+        if external_pull:  # propose the change to that pull request's branch, if this repository has it
             destination = replace(
                 destination,
-                base=theirs.base if theirs.fork else theirs.head,
-                has_foreign_code=theirs.fork,
+                base=external_pull.base if external_pull.fork else external_pull.head,
+                has_foreign_code=external_pull.fork,
                 fallback_reason=self.push_refusal or "",
             )
         if ours and ours.open:
@@ -124,7 +128,7 @@ class Record:
         # What was asked for as a review stays one, even if the setting is turned off before its run.
         if work.todo.kind != REVIEW or not (self.source.reviews_pulls or "reviewer" in work.facts):
             return None
-        for pull in (self.forge.theirs, self.forge.pull):
+        for pull in (self.forge.external_pull, self.forge.pull):
             if pull and work.facts.get("number") in (f"#{pull.number}", f"!{pull.number}"):
                 return pull
         return None

@@ -32,12 +32,12 @@ from postroom.unattended.issues.continuation.follow_ups import FollowUps
 from postroom.unattended.issues.effects import describe
 from postroom.unattended.issues.events import priorities
 from postroom.unattended.issues.events.recorder import Recorder
+from postroom.unattended.issues.external_pulls.watching import Watcher
 from postroom.unattended.issues.model import milliseconds
 from postroom.unattended.issues.notices import wording
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.observer import observe
 from postroom.unattended.issues.origin import origin_of, subject_origin
-from postroom.unattended.issues.outlets import Outlets
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.reconciling import installations, rechecks
@@ -50,7 +50,7 @@ from postroom.unattended.issues.start.starting import Starter
 from postroom.unattended.issues.start.task_writer import TaskWriter
 from postroom.unattended.issues.start.vetoes import Vetoes
 from postroom.unattended.issues.store import Due, IssueStore, request_reconcile
-from postroom.unattended.issues.theirs.watching import Watcher
+from postroom.unattended.issues.writeback import Writebacks
 from postroom.unattended.runners.model import StartDecision
 
 SWEEP_S = 300.0
@@ -85,9 +85,9 @@ class Issues:
         self._sources = sources
         self._pulls = OwnPulls(outbox.db)
         self._schedules: defaultdict[tuple[str, str], _Schedule] = defaultdict(_Schedule)
-        self.outlets = Outlets(outbox, sources=lambda: sources.all)
-        observe(outbox, self.outlets, is_runner_claim)
-        replies = Replies(outbox, self.outlets)
+        self.writebacks = Writebacks(outbox, sources=lambda: sources.all)
+        observe(outbox, self.writebacks, is_runner_claim)
+        replies = Replies(outbox, self.writebacks)
         self.replies = replies
         follow_ups = FollowUps(todos=outbox.todos, replies=replies, notifications=notifications)
         remark_handler = RemarkHandler(todos=outbox.todos, replies=replies, follow_ups=follow_ups)
@@ -113,11 +113,11 @@ class Issues:
 
     async def before_start(self, runner: Runner, todo: Todo) -> StartDecision:
         """Confirm a run, and write its task."""
-        if todo.source and not self.outlets.get(todo.source):  # another daemon may have just added it
-            await self.outlets.tick()
+        if todo.source and not self.writebacks.get(todo.source):  # another daemon may have just added it
+            await self.writebacks.tick()
         decision = await self._starter.before_start(runner, todo)
-        outlet = self.outlets.get(todo.source)
-        if decision.veto is None and outlet and outlet.replies and (origin := origin_of(outlet, todo)):
+        writeback = self.writebacks.get(todo.source)
+        if decision.veto is None and writeback and writeback.replies and (origin := origin_of(writeback, todo)):
             await self._todos.transaction(partial(self.replies.refresh, origin=origin))
         return decision
 

@@ -44,16 +44,16 @@ async def read_view(db: Database, forge: Forge, origin: Origin, *, with_remarks:
     if not (issue and issue.ref.pull):
         return full_view
     try:
-        theirs = await forge.pull_request(issue.ref.number)
-        if theirs.fork:  # read after the head, its time shows whether that is newer than a request
+        external_pull = await forge.pull_request(issue.ref.number)
+        if external_pull.fork:  # read after the head, its time shows whether that is newer than a request
             issue = await forge.issue(issue.ref)
         else:
-            theirs = await forge.at_tip(theirs)
+            external_pull = await forge.at_tip(external_pull)
     except (Missing, Moved):
         await forge.require_visible()
         return view
     is_ours = await is_our_pull(db, forge, origin.source, origin.repository, issue)
-    return replace(full_view, issue=issue, theirs=theirs, is_about_our_pull=is_ours)
+    return replace(full_view, issue=issue, external_pull=external_pull, is_about_our_pull=is_ours)
 
 
 async def with_issue(view: View, tracker: Tracker, origin: Origin) -> View:

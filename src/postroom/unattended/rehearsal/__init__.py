@@ -1,1 +1,1 @@
-"""`postroom rehearse`: play the loop on a real repository, with a daemon of its own and a script as the agent."""
+"""`postroom rehearse`: take an issue to a pull request on a real repository, with a script as the agent."""

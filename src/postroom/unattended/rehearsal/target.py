@@ -19,7 +19,7 @@ from postroom.unattended.onboarding.checkout import Checkout
 from postroom.unattended.onboarding.connect import find_forge
 from postroom.unattended.onboarding.options import Options
 from postroom.unattended.onboarding.plan import KINDS, read_settings
-from postroom.unattended.rehearsal.stage import PYTHON, TOKEN, Stage
+from postroom.unattended.rehearsal.environment import PYTHON, TOKEN, RehearsalEnvironment
 
 NAME = "rehearsal"
 """Of the source, the queue and the runner."""
@@ -34,7 +34,7 @@ class Target:
     runner: Runner | None
     """The user's own runner for this repository."""
 
-    def settings(self, stage: Stage, access: Access, *, base: str) -> dict[str, Any]:
+    def settings(self, environment: RehearsalEnvironment, access: Access, *, base: str) -> dict[str, Any]:
         """As `init` would write them, but polls are asked for, and nobody else's pull request is touched."""
         location, is_bot = self.location, is_app(self.credential.reference)
         source = {
@@ -48,8 +48,8 @@ class Target:
             "accounts": [access.account],
             **({"trusted_authors": [access.account]} if is_bot else forks.trust(access)),
             **dict.fromkeys(("require_label", "poll", "publish", "replies"), True),
-            "trigger_label": str(stage.name),
-            "branch": stage.name.branch,
+            "trigger_label": str(environment.name),
+            "branch": environment.name.branch,
             "poll_interval_s": 3600,
             "push_to_pull_requests": False,
             "review_pull_requests": False,
@@ -57,13 +57,13 @@ class Target:
         runner = {
             "name": NAME,
             "queues": [NAME],
-            "repository": str(stage.git.folder),
+            "repository": str(environment.git.folder),
             "serves": [location.repository],
             "publish_to": NAME,
             "base": f"origin/{base}",
             "sandbox": False,  # the agent is Postroom's own script, and runs nothing of the repository
             "program": PYTHON[0],
-            "arguments": [*PYTHON[1:], "postroom.unattended.rehearsal.agent", stage.name.title],
+            "arguments": [*PYTHON[1:], "postroom.unattended.rehearsal.agent", environment.name.title],
             **(
                 self.runner.model_dump(include={"author", "sign", "sign_off"}, exclude_none=True) if self.runner else {}
             ),

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from postroom.forges.accounts import has_bot_name, has_name
 from postroom.forges.feedback import asks_for_changes
 from postroom.forges.model import Action
-from postroom.unattended.issues.decide import theirs
+from postroom.unattended.issues.decide import external_pulls
 from postroom.unattended.issues.decide.remarks import screen
 from postroom.unattended.issues.decisions import Skip
 from postroom.unattended.issues.forge_view import Remark
@@ -47,7 +47,7 @@ def find_cut_off(record: Record, remark: Remark) -> str:
         return declined.reason
     activity = remark.activity
     is_review = remark.on_pull and asks_for_changes(activity)
-    is_request = is_review or bool(theirs.mentioned(record.source, activity.full_text, record.forge.account))
+    is_request = is_review or bool(external_pulls.mentioned(record.source, activity.full_text, record.forge.account))
     return declined.reason if is_request and milliseconds(activity.at) <= _ended_at(record) else ""
 
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from postroom.forges.accounts import has_name
 from postroom.forges.model import Action
 from postroom.sources.settings import Source
-from postroom.unattended.issues.decide import theirs
+from postroom.unattended.issues.decide import external_pulls
 from postroom.unattended.issues.model import CATCH_UP, FOLLOW_UPS, SECOND_MS, Work, milliseconds
 from postroom.unattended.issues.record import Record
 
@@ -16,7 +16,7 @@ def withdrawal(record: Record, work: Work) -> str:
         return withdrawal(record.tracked, record.tracked.work_of(work.todo))
     if reason := pull_withdrawal(record, work) or issue_withdrawal(record) or _unassignment(record, work):
         return reason
-    return theirs.withdrawal(record, work) if record.theirs else ""
+    return external_pulls.withdrawal(record, work) if record.external_pull else ""
 
 
 def pull_withdrawal(record: Record, work: Work) -> str:
@@ -48,7 +48,7 @@ def issue_withdrawal(record: Record) -> str:
         return f"{item} was deleted or transferred"
     if not issue.open:
         return f"{item} was closed"
-    needs_no_label = record.theirs or (record.forge.theirs and record.source.reviews_pulls)
+    needs_no_label = record.external_pull or (record.forge.external_pull and record.source.reviews_pulls)
     if label and not needs_no_label and _lost_label(record, issue.labels):
         return f"the label {label} was removed"
     return ""

@@ -7,7 +7,7 @@ from postroom.forges.feedback import MAX_ROUNDS, REMARKS, asks_for_changes, comm
 from postroom.forges.model import Action, Activity, Verdict
 from postroom.sources.mentions import NAME, is_review_command
 from postroom.sources.settings import Source
-from postroom.unattended.issues.decide import reviews, theirs
+from postroom.unattended.issues.decide import external_pulls, reviews
 from postroom.unattended.issues.decide.ending import describe_ending, is_after_pull, issue_withdrawal
 from postroom.unattended.issues.decide.starts import is_over_daily_limit
 from postroom.unattended.issues.decisions import Answer, Decline, FollowUp, Join, Mail, Review, Skip, Stop
@@ -30,7 +30,7 @@ def _conversation_start(record: Record) -> int:
 
 def possible_requests(record: Record) -> list[Activity]:
     """Return the comments, reviews and review requests of a subject's conversation, including Postroom's own."""
-    if record.theirs and record.forge.is_about_our_pull:  # they belong to the subject that has opened it
+    if record.external_pull and record.forge.is_about_our_pull:  # they belong to the subject that has opened it
         return []
     on_pull = [activity for activity in record.forge.pull_history if activity.id not in record.handled]
     remarks = [activity for activity in _issue_conversation(record) + on_pull if activity.action in REMARKS]
@@ -46,7 +46,7 @@ def possible_requests(record: Record) -> list[Activity]:
 def _issue_conversation(record: Record) -> list[Activity]:
     """Return what may be a request in the issue's history. An issue that has never had work has no conversation."""
     history = record.forge.history
-    if record.theirs:
+    if record.external_pull:
         return [activity for activity in history if milliseconds(activity.at) >= record.since]
     has_work = record.work or record.pull or any(request.todo_id for request in record.requests.values())
     has_only_reviews = record.work and not record.pull and all(map(record.reviewed_by, record.work))
@@ -60,7 +60,7 @@ def _issue_conversation(record: Record) -> list[Activity]:
 
 def approved_commit(record: Record, remark: Remark) -> str | None:
     """Return the commit that a remark asks to work on, if Postroom did not make it."""
-    return record.theirs.head_sha if record.theirs and not remark.on_pull else None
+    return record.external_pull.head_sha if record.external_pull and not remark.on_pull else None
 
 
 def is_feedback(source: Source, actions: Collection[Action], targets: Collection[str]) -> bool:
@@ -164,8 +164,8 @@ def _not_for_us(record: Record, remark: Remark) -> Decline | None:
     view = record.forge
     if commands_in(activity.text) and not asks_for_changes(activity):
         return Decline(Skip.ONLY_COMMANDS, "it has only commands for other bots")
-    if record.theirs and not remark.on_pull:
-        return theirs.screen_request(record, remark)
+    if record.external_pull and not remark.on_pull:
+        return external_pulls.screen_request(record, remark)
     if not source.responds:
         is_praise = activity.verdict == Verdict.APPROVED and not activity.line_comments
         if is_praise or not remark.on_pull:
@@ -212,4 +212,4 @@ def _follow_up(record: Record, *, takes_round: bool) -> FollowUp | Stop:
 
 
 def _mentions_us(source: Source, text: str, account: str) -> bool:
-    return bool(theirs.mentioned(source, text, account))
+    return bool(external_pulls.mentioned(source, text, account))

@@ -6,8 +6,8 @@ from postroom.sources.access import FORGE_KINDS, TRACKER_KINDS
 from postroom.sources.registry import Sources
 from postroom.sources.settings import Source
 from postroom.unattended.issues.destinations.routing import read_lineage
-from postroom.unattended.issues.outlets import Outlet
 from postroom.unattended.issues.record import Record
+from postroom.unattended.issues.writeback import Writeback
 from postroom.unattended.runners.status.visibility import (
     CONFIDENTIAL_ISSUE,
     CONFIDENTIAL_PROVIDERS,
@@ -36,13 +36,13 @@ async def note_lineage(db: Database, sources: Sources, todo: Todo) -> None:
         await Visibility(db).restrict(todo.thread, UNKNOWN_ORIGIN)
 
 
-async def note_event(tx: Transaction, outlet: Outlet, todo: Todo) -> None:
+async def note_event(tx: Transaction, writeback: Writeback, todo: Todo) -> None:
     """Hide a source's todo that may be confidential. Such a todo is in the ledger before it starts."""
-    if todo.source == outlet.name and _has_unknown_origin(outlet, todo):
+    if todo.source == writeback.name and _has_unknown_origin(writeback, todo):
         await Visibility(tx).restrict(todo.thread, UNKNOWN_ORIGIN)
 
 
-def _has_unknown_origin(source: Source | Outlet | None, todo: Todo) -> bool:
+def _has_unknown_origin(source: Source | Writeback | None, todo: Todo) -> bool:
     """Return whether a todo may quote a confidential issue that its subject does not name."""
     if source and source.provider not in CONFIDENTIAL_PROVIDERS:
         return False

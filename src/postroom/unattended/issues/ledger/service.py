@@ -23,7 +23,7 @@ from postroom.unattended.issues.ledger.model import (
     WaitCause,
     kind_of_hold,
 )
-from postroom.unattended.issues.ledger.standing import READY, Standing, standing_of
+from postroom.unattended.issues.ledger.subject_status import READY, SubjectStatus, status_of
 from postroom.unattended.issues.ledger.waits import Waits
 from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.runners.gates.model import IssueBudget
@@ -158,12 +158,12 @@ class Board:
         views = []
         for entry, name in zip(entries, effects, strict=True):
             work = [todo for todo in todos if todo.thread == entry.subject]
-            standing = standing_of(work, about(name, todos), about(entry.subject, pulls), entry)
+            status = status_of(work, about(name, todos), about(entry.subject, pulls), entry)
             if self._waits:
-                standing = await self._waits.explain(standing, entry)
+                status = await self._waits.explain(status, entry)
             if caller.is_reader:
-                standing = replace(standing, wait_detail="")
-            view = _view(entry, standing, work, about(entry.subject, rounds))
+                status = replace(status, wait_detail="")
+            view = _view(entry, status, work, about(entry.subject, rounds))
             if last := max(about(name, todos), key=lambda effect: effect.id, default=None):
                 failure = (last.note or last.reason) if last.reason else ""
                 view = replace(view, is_publishing=not last.is_finished, publication_failure=failure)
@@ -171,16 +171,16 @@ class Board:
         return views
 
 
-def _view(entry: LedgerEntry, standing: Standing, work: Sequence[Todo], rounds: list[Round]) -> IssueView:
+def _view(entry: LedgerEntry, status: SubjectStatus, work: Sequence[Todo], rounds: list[Round]) -> IssueView:
     blocked = next((todo for todo in work if todo.blocked in ("approval", "answer")), None)
-    todo = blocked or standing.todo
-    if standing.approval:
-        waits_for = f"the reply `{standing.approval}`"
+    todo = blocked or status.todo
+    if status.approval:
+        waits_for = f"the reply `{status.approval}`"
     elif blocked:
         waits_for = blocked.waits_for
     else:
-        waits_for = _waits_for(standing, work)
-    pull = standing.pull
+        waits_for = _waits_for(status, work)
+    pull = status.pull
     spent = Usage.total(Usage(cost_usd=round.cost_usd, unreported_usd=round.unreported_usd) for round in rounds)
     return IssueView(
         name=entry.name,
@@ -188,11 +188,11 @@ def _view(entry: LedgerEntry, standing: Standing, work: Sequence[Todo], rounds: 
         repository=entry.repository,
         title=entry.title,
         url=entry.url if re.match("https?://", entry.url) else "",
-        state=standing.state if todo or pull else "ended",
+        state=status.state if todo or pull else "ended",
         waits_for=waits_for or "",
-        wait_cause=None if blocked else standing.wait_cause,
-        is_held=standing.is_held,
-        is_ready_for_review=standing.state == READY and waits_for == _A_REVIEW,
+        wait_cause=None if blocked else status.wait_cause,
+        is_held=status.is_held,
+        is_ready_for_review=status.state == READY and waits_for == _A_REVIEW,
         todo_id=todo.id if todo else None,
         pull=pull,
         evidence=_latest_evidence(rounds),
@@ -209,16 +209,16 @@ def _latest_evidence(rounds: Sequence[Round]) -> Sequence[Finding]:
     return next((round.evidence for round in reversed(rounds) if round.evidence and round.state != "cancelled"), [])
 
 
-def _waits_for(standing: Standing, work: Sequence[Todo]) -> str:
+def _waits_for(status: SubjectStatus, work: Sequence[Todo]) -> str:
     """Complete "It waits for …" for a subject that needs neither an approval nor an answer."""
-    todo = standing.todo
-    pull = standing.pull
+    todo = status.todo
+    pull = status.pull
     if todo and todo.shown == "dead":
         return "a comment, or a retry"
-    if standing.wait_detail:
-        return f"{standing.waits_for} ({standing.wait_detail})"
-    if standing.waits_for:
-        return standing.waits_for
+    if status.wait_detail:
+        return f"{status.waits_for} ({status.wait_detail})"
+    if status.waits_for:
+        return status.waits_for
     if pull and pull.state == "open" and all(other.is_finished for other in work):
         if pull.verdict == "fails":
             return "a fix, which a comment on the pull request can ask for"

@@ -7,8 +7,8 @@ from postroom.queue.todos.rows import read_todo
 from postroom.queue.todos.service import Todos
 from postroom.sources.registry import Sources
 from postroom.unattended.issues.ledger.model import LedgerEntry, WaitCause
-from postroom.unattended.issues.ledger.standing import Standing
 from postroom.unattended.issues.ledger.store import Ledger
+from postroom.unattended.issues.ledger.subject_status import SubjectStatus
 from postroom.unattended.issues.origin import facts_of, subject_origin
 from postroom.unattended.runners.gates.service import Gates
 from postroom.unattended.runners.machines.service import Machines
@@ -42,49 +42,49 @@ _PHRASES = {
 
 @dataclass(frozen=True, kw_only=True)
 class Waits:
-    """Completes the standing of a queued subject."""
+    """Completes the status of a queued subject."""
 
     todos: Todos
     obstacles: Obstacles
     machines: Machines
     sources: Sources
 
-    async def explain(self, standing: Standing, entry: LedgerEntry | None) -> Standing:
+    async def explain(self, status: SubjectStatus, entry: LedgerEntry | None) -> SubjectStatus:
         """Add what holds up a subject's todo now."""
-        todo = standing.todo
+        todo = status.todo
         if not todo:
-            return standing
+            return status
         if todo.blocked == "answer" and (gate := await Gates(self.todos.db).find_open(todo)):
-            return replace(standing, state=f"waiting for approval of {gate.topic}", approval=gate.approval)
-        if entry and standing.wait_cause is WaitCause.OPEN_PULL_REQUESTS:
+            return replace(status, state=f"waiting for approval of {gate.topic}", approval=gate.approval)
+        if entry and status.wait_cause is WaitCause.OPEN_PULL_REQUESTS:
             if await self._is_at_limit(entry):
-                return standing
-            standing = _with_cause(standing, WaitCause.BACKLOG)
-        elif standing.waits_for or todo.shown != "waiting" or todo.blocked or todo.available_at:
-            return standing
+                return status
+            status = _with_cause(status, WaitCause.BACKLOG)
+        elif status.waits_for or todo.shown != "waiting" or todo.blocked or todo.available_at:
+            return status
         if (await self.todos.queues.get(todo.queue)).paused:
-            return _with_cause(standing, WaitCause.QUEUE_PAUSED)
+            return _with_cause(status, WaitCause.QUEUE_PAUSED)
         if machine := await self.machines.find_awaited(todo.thread):
-            return replace(_with_cause(standing, WaitCause.MACHINE), wait_detail=f"{machine.name} is away")
+            return replace(_with_cause(status, WaitCause.MACHINE), wait_detail=f"{machine.name} is away")
         if obstacle := await self.obstacles.find(todo, str(facts_of(todo).get("repository", ""))):
             cause = _PAUSES.get(obstacle.cause, WaitCause.RUNNER_PAUSED)
             failed_check = obstacle.reason if cause is WaitCause.BROKEN_BASE else ""
-            return replace(_with_cause(standing, cause), wait_detail=obstacle.description, summary=failed_check)
+            return replace(_with_cause(status, cause), wait_detail=obstacle.description, summary=failed_check)
         if await self.todos.db.run("ledger.has_work_ahead", queue=todo.queue, id=todo.id):
-            return _with_cause(standing, WaitCause.BACKLOG)
+            return _with_cause(status, WaitCause.BACKLOG)
         if self.obstacles.lacks_slot(todo.queue):
-            return _with_cause(standing, WaitCause.SLOT)
-        return standing
+            return _with_cause(status, WaitCause.SLOT)
+        return status
 
-    async def explain_in_comment(self, standing: Standing, entry: LedgerEntry | None) -> Standing:
+    async def explain_in_comment(self, status: SubjectStatus, entry: LedgerEntry | None) -> SubjectStatus:
         """Do the same for a status comment. Far back in the queue, that names the backlog, which stays true."""
-        standing = await self.explain(standing, entry)
-        todo = standing.todo
-        if todo and is_shared(standing.wait_cause):
+        status = await self.explain(status, entry)
+        todo = status.todo
+        if todo and is_shared(status.wait_cause):
             front = await self.front(todo.queue)
             if all(other.id != todo.id for other in front):
-                return _with_cause(standing, WaitCause.BACKLOG)
-        return standing
+                return _with_cause(status, WaitCause.BACKLOG)
+        return status
 
     async def front(self, queue: str) -> list[Todo]:
         """Return the todos of each repository that are next in a queue."""
@@ -104,5 +104,5 @@ def is_shared(cause: WaitCause | None) -> bool:
     return cause not in (None, WaitCause.BACKLOG, *_OWN_CAUSES)
 
 
-def _with_cause(standing: Standing, cause: WaitCause) -> Standing:
-    return replace(standing, wait_cause=cause, waits_for=_PHRASES[cause], wait_detail="", summary="")
+def _with_cause(status: SubjectStatus, cause: WaitCause) -> SubjectStatus:
+    return replace(status, wait_cause=cause, waits_for=_PHRASES[cause], wait_detail="", summary="")

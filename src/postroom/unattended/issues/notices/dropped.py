@@ -33,7 +33,7 @@ def advice(record: Record) -> str:
     view = record.at_issue.forge
     key = record.at_issue.origin.key
     label = record.at_issue.source.trust.label
-    is_merged = view.pull_state == "merged" or (view.theirs and view.theirs.merged)
+    is_merged = view.pull_state == "merged" or (view.external_pull and view.external_pull.merged)
     if is_merged or (key and not view.issue):
         with_label = f" with the label {code_span(label)}" if label else ""
         return f"If the work is still wanted, open a new issue{with_label}."

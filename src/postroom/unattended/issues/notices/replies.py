@@ -8,16 +8,16 @@ from postroom.queue.todos.transitions import TodoTransaction
 from postroom.unattended.issues.effects import COMMENT, LINK, REACT, STATUS, Link, Message, NewComment, Reaction
 from postroom.unattended.issues.ledger.store import Ledger
 from postroom.unattended.issues.origin import Origin, facts_of, parse_origin
-from postroom.unattended.issues.outlets import Outlets
 from postroom.unattended.issues.pulls.store import OwnPulls
+from postroom.unattended.issues.writeback import Writebacks
 
 
 class Replies:
     """Adds replies inside the caller's transaction. Nothing is added unless the source has `replies = true`."""
 
-    def __init__(self, outbox: Outbox, outlets: Outlets) -> None:
+    def __init__(self, outbox: Outbox, writebacks: Writebacks) -> None:
         self._outbox = outbox
-        self._outlets = outlets
+        self._writebacks = writebacks
 
     async def refresh(self, tx: TodoTransaction, origin: Origin) -> None:
         """Bring the status comment of a subject's issue or thread up to date."""
@@ -47,7 +47,7 @@ class Replies:
         if origin.item:
             return origin
         entry = await Ledger(tx).get(origin.subject)
-        tracker = self._outlets.get(entry.tracker) if entry else None
+        tracker = self._writebacks.get(entry.tracker) if entry else None
         if not tracker:
             return origin
         return parse_origin(tracker, origin.subject) or origin
@@ -57,8 +57,8 @@ class Replies:
 
         An issue's replies are ordered among themselves, also across queues, and never hold up a push.
         """
-        outlet = self._outlets.get(origin.source)
-        if outlet and outlet.replies and origin.item:
+        writeback = self._writebacks.get(origin.source)
+        if writeback and writeback.replies and origin.item:
             sequence = f"replies:{origin.subject.partition('@')[0]}"
             merge_key = sequence if kind == STATUS else None
             effect = Effect(

@@ -5,12 +5,12 @@ import time
 from typing import NamedTuple
 
 from postroom.queue.todos.model import Todo
-from postroom.unattended.issues.ledger.standing import standing_of
 from postroom.unattended.issues.ledger.store import Ledger
+from postroom.unattended.issues.ledger.subject_status import status_of
 from postroom.unattended.issues.ledger.waits import Waits, is_shared
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin, origin_of
-from postroom.unattended.issues.outlets import Outlets
+from postroom.unattended.issues.writeback import Writebacks
 from postroom.unattended.runners.status.obstacles import Obstacle
 
 CHECK_EVERY_S = 20
@@ -28,10 +28,10 @@ class _Notice(NamedTuple):
 class WaitNotices:
     """Refreshes the comments that no transition does. A refresh that changes no text makes no request."""
 
-    def __init__(self, *, waits: Waits, outlets: Outlets, replies: Replies) -> None:
+    def __init__(self, *, waits: Waits, writebacks: Writebacks, replies: Replies) -> None:
         self._waits = waits
         self._todos = waits.todos
-        self._outlets = outlets
+        self._writebacks = writebacks
         self._replies = replies
         self._obstacles: dict[str, list[Obstacle]] = {}
         self._checked_at = -math.inf
@@ -59,21 +59,21 @@ class WaitNotices:
 
     async def _read_fronts(self, queues: list[str]) -> dict[Origin, str]:
         """Return the issues at the front of these queues, with the words for any shared cause."""
-        outlets = {outlet.name: outlet for outlet in self._outlets.all() if outlet.replies}
-        if not outlets:
+        writebacks = {writeback.name: writeback for writeback in self._writebacks.all() if writeback.replies}
+        if not writebacks:
             return {}
         fronts = {}
         for queue in queues:
             for todo in await self._waits.front(queue):
-                outlet = outlets.get(todo.source or "")
-                if outlet and (origin := origin_of(outlet, todo)):
+                writeback = writebacks.get(todo.source or "")
+                if writeback and (origin := origin_of(writeback, todo)):
                     fronts[origin] = await self._describe(todo)
         return fronts
 
     async def _describe(self, todo: Todo) -> str:
         entry = await Ledger(self._todos.db).get(todo.thread)
-        standing = await self._waits.explain(standing_of([todo], [], [], entry), entry)
-        return standing.waits_for + standing.summary if is_shared(standing.wait_cause) else ""
+        status = await self._waits.explain(status_of([todo], [], [], entry), entry)
+        return status.waits_for + status.summary if is_shared(status.wait_cause) else ""
 
     async def _refresh(self, origin: Origin) -> None:
         await self._todos.transaction(lambda tx: self._replies.refresh(tx, origin))

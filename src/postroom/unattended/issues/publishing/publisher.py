@@ -22,6 +22,7 @@ from postroom.unattended.issues.decide.dropped import requests_in
 from postroom.unattended.issues.decide.plan_first import lacks_plan
 from postroom.unattended.issues.destinations import confidentiality, routing
 from postroom.unattended.issues.effects import DAEMON, Message, NewComment, Publication, Submission
+from postroom.unattended.issues.external_pulls import reading
 from postroom.unattended.issues.ledger.store import Ledger
 from postroom.unattended.issues.model import FEEDBACK, ISSUE, REPAIR
 from postroom.unattended.issues.notices import dropped
@@ -35,7 +36,6 @@ from postroom.unattended.issues.publishing.work import DoneWork
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.issues.store import IssueStore
-from postroom.unattended.issues.theirs import reading
 from postroom.unattended.issues.trackers import tracked
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import Run
@@ -260,14 +260,14 @@ async def _post_review(work: DoneWork, record: Record) -> Publication:
 def _unreported_evidence(work: DoneWork, record: Record) -> str:
     """Return what a run without a change has found on a pull request, unless its readers have that already."""
     run = work.run
-    theirs = record.forge.theirs
-    is_wanted = theirs or (record.forge.pull_state == "open" and run.fails_check)
+    external_pull = record.forge.external_pull
+    is_wanted = external_pull or (record.forge.pull_state == "open" and run.fails_check)
     if not (is_wanted and run.branch and run.check_exit_code is not None):
         return ""
     for earlier in work.all_runs[1:]:
         if earlier.outcome == "done" and earlier.commit == run.commit and earlier.fails_check == run.fails_check:
             return ""
-    heads = [theirs.head_sha if theirs else "", record.forge.head]
+    heads = [external_pull.head_sha if external_pull else "", record.forge.head]
     notes = [] if run.commit in heads else ["The checked commit is not the head, but an earlier one or a local merge"]
     return evidence.collect(
         work.runs, commit=str(run.commit), base="", notes=notes, pages_url=work.pages_url

@@ -8,8 +8,8 @@ from postroom.queue.todos.service import Todos
 from postroom.unattended.issues.decide.parts import list_parts
 from postroom.unattended.issues.effects import Message
 from postroom.unattended.issues.ledger.model import WaitCause
-from postroom.unattended.issues.ledger.standing import UNFINISHED, standing_of
 from postroom.unattended.issues.ledger.store import Ledger
+from postroom.unattended.issues.ledger.subject_status import UNFINISHED, status_of
 from postroom.unattended.issues.ledger.waits import Waits
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.store import OwnPulls
@@ -32,18 +32,18 @@ async def read_status(todos: Todos, origin: Origin, waits: Waits) -> Status:
     effects = [todo for todo in rows if todo.queue == OUTBOX]
     pulls = await OwnPulls(db).of_subject(subject)
     entry = await Ledger(db).get(subject)
-    standing = await waits.explain_in_comment(standing_of(work, effects, pulls, entry), entry)
-    text = f"Postroom: {standing.state}."
-    todo = standing.todo
-    if standing.waits_for:
-        text += f" It waits for {standing.waits_for}."
-    if todo and standing.wait_cause is WaitCause.BROKEN_BASE:
+    status = await waits.explain_in_comment(status_of(work, effects, pulls, entry), entry)
+    text = f"Postroom: {status.state}."
+    todo = status.todo
+    if status.waits_for:
+        text += f" It waits for {status.waits_for}."
+    if todo and status.wait_cause is WaitCause.BROKEN_BASE:
         text += f" To start anyway, run `postroom runner start {todo.id}`."
     if parts := list_parts(pulls):
         text += "\n\nParts:\n" + "".join(f"\n- {part.url} ({part.state})" for part in parts)
-        if parts[-1].remaining and standing.state != UNFINISHED:
+        if parts[-1].remaining and status.state != UNFINISHED:
             text += "\n- more to come"
-    elif standing.pull:
-        text += f"\n\nPull request: {standing.pull.url}"
+    elif status.pull:
+        text += f"\n\nPull request: {status.pull.url}"
     edit_only = not todo or todo.reason == "cancelled"
-    return Status(message=Message(text=text, quote=standing.summary), edit_only=edit_only)
+    return Status(message=Message(text=text, quote=status.summary), edit_only=edit_only)

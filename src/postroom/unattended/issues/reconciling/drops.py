@@ -29,7 +29,7 @@ async def report(
         if work.todo.kind == FEEDBACK:  # whoever has deleted a comment wants no reply
             present = {state.request_key(record, remark) for remark in state.all_remarks(record.forge)}
             requests = [request for request in requests if request.key in present]
-        if not reason and work.todo.kind == FEEDBACK and not record.theirs:
+        if not reason and work.todo.kind == FEEDBACK and not record.external_pull:
             reason = "the work was cancelled"
         if reason:
             by_reason[reason] += requests

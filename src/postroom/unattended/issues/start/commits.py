@@ -10,10 +10,10 @@ from postroom.queue.todos.model import Todo
 from postroom.sources.service import proves_own_code
 from postroom.sources.settings import Source
 from postroom.unattended.issues.destinations import fetching
+from postroom.unattended.issues.external_pulls import starting as external_pulls
 from postroom.unattended.issues.model import FEEDBACK, PART, REPAIR, Work
 from postroom.unattended.issues.origin import Origin, facts_of
 from postroom.unattended.issues.record import Record
-from postroom.unattended.issues.theirs import starting as theirs
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import StartDecision
 
@@ -27,7 +27,7 @@ async def with_requested_commit(
         return decision
     if not source.token and not await proves_own_code(db, source, todo.event_id):
         decision = replace(decision, has_foreign_code=True)
-    must_pass = not (source.publish and todo.kind in theirs.ASKED_IN_WORDS)
+    must_pass = not (source.publish and todo.kind in external_pulls.ASKED_IN_WORDS)
     return replace(decision, merge=[commit], their_commit=commit, must_pass=must_pass)
 
 

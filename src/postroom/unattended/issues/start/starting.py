@@ -23,6 +23,7 @@ from postroom.unattended.issues import state
 from postroom.unattended.issues.briefing import guidance
 from postroom.unattended.issues.destinations import confidentiality, fetching, routing
 from postroom.unattended.issues.effects import describe
+from postroom.unattended.issues.external_pulls import starting as external_pulls
 from postroom.unattended.issues.ledger.store import Ledger
 from postroom.unattended.issues.model import FEEDBACK, ISSUE, REPAIR, Work
 from postroom.unattended.issues.origin import Origin, facts_of, open_forge, open_tracker, origin_of
@@ -33,7 +34,6 @@ from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.start.task_writer import TaskWriter, with_failed_checks
 from postroom.unattended.issues.start.vetoes import Vetoes, wait_for
 from postroom.unattended.issues.store import IssueStore
-from postroom.unattended.issues.theirs import starting as theirs
 from postroom.unattended.issues.trackers import tracked
 from postroom.unattended.runners.checkout import Checkout
 from postroom.unattended.runners.model import Section, StartDecision
@@ -116,7 +116,7 @@ class Starter:
         sides = await self._sides(record, forge)
         if veto := await self.vetoes.find(runner, sides, work):
             return veto
-        record = await theirs.begin(db, forge, record, work)
+        record = await external_pulls.begin(db, forge, record, work)
         if pull := record.reviewed_by(work):
             return await self._confirm_review(runner, sides, work, pull)
         opens_pull = source.publish and record.destination.mode is PushMode.OPEN
@@ -137,10 +137,10 @@ class Starter:
             branch=branch,
         )
         decision = await with_target(decision, runner, record, record.destination.base)
-        if todo.kind in theirs.ASKED_IN_WORDS:
-            pull = view.pull if "branch" in work.facts else view.theirs or view.pull
+        if todo.kind in external_pulls.ASKED_IN_WORDS:
+            pull = view.pull if "branch" in work.facts else view.external_pull or view.pull
             decision = await with_failed_checks(decision, forge, record, work, pull)
-        decision = await theirs.adapt(decision, runner, forge, record, work)
+        decision = await external_pulls.adapt(decision, runner, forge, record, work)
         base = decision.target_name
         if not base:
             base = await asyncio.to_thread(checkout.name_base, runner.base, repository.default_branch)
@@ -154,7 +154,7 @@ class Starter:
         if not is_for_agent(work.todo):
             return StartDecision(veto="a review has no work to take over")
         await self.admission.choose_branch(poll.forge, record, work)  # after a run, the subject would get no name
-        commit = theirs.requested_commit(pull, work)
+        commit = external_pulls.requested_commit(pull, work)
         if not commit:
             return StartDecision(veto="its todo does not say which commit of the fork to review")
         decision = replace(

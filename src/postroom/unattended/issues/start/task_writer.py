@@ -16,14 +16,14 @@ from postroom.unattended.issues.briefing import task
 from postroom.unattended.issues.briefing.thread import VisibleThread, read_thread
 from postroom.unattended.issues.decide.plan_first import read_plan_request
 from postroom.unattended.issues.effects import DAEMON
+from postroom.unattended.issues.external_pulls import reading
+from postroom.unattended.issues.external_pulls import starting as external_pulls
 from postroom.unattended.issues.model import FEEDBACK, REPAIR, SECOND_MS, Work, milliseconds
 from postroom.unattended.issues.reconciling.conversation import RemarkHandler
 from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.store import IssueStore
-from postroom.unattended.issues.theirs import reading
-from postroom.unattended.issues.theirs import starting as theirs
 from postroom.unattended.runners.model import Section, StartDecision
 from postroom.unattended.runners.scheduling.prompt import list_answers
 
@@ -110,7 +110,9 @@ async def with_failed_checks(
     decision: StartDecision, host: CodeHost, record: Record, work: Work, pull: PullRequest | None
 ) -> StartDecision:
     """Add what CI says about the pull request, unless that is the output of a fork's unapproved commit."""
-    if not pull or (pull == record.forge.theirs and pull.head_sha != theirs.requested_commit(pull, work)):
+    if not pull or (
+        pull == record.forge.external_pull and pull.head_sha != external_pulls.requested_commit(pull, work)
+    ):
         return decision
     text = await reading.describe_failed_checks(host, record, pull)
     return replace(decision, context=[*decision.context, Section(text)])

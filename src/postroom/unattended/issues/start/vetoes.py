@@ -13,13 +13,13 @@ from postroom.unattended.issues import decide
 from postroom.unattended.issues.briefing.rereading import reread
 from postroom.unattended.issues.continuation import redoing
 from postroom.unattended.issues.decisions import Decline
+from postroom.unattended.issues.external_pulls import starting as external_pulls
 from postroom.unattended.issues.model import CATCH_UP, Work
 from postroom.unattended.issues.notices.replies import Replies
 from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.sides import Side, is_for_agent
-from postroom.unattended.issues.theirs import starting as theirs
 from postroom.unattended.issues.trackers import synced
 from postroom.unattended.runners.model import Run, StartDecision
 
@@ -49,7 +49,7 @@ class Vetoes:
                 reason = await self.admission.check_competing_pull_requests(poll.forge, record, todo)
             if reason:
                 return wait_for(reason)
-        reason = theirs.find_obstacle(runner, record, work)
+        reason = external_pulls.find_obstacle(runner, record, work)
         if not reason and is_for_agent(todo):
             reason = await synced.claim(self.todos.db, record, todo)
         if reason:

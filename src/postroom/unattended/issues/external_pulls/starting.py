@@ -8,12 +8,12 @@ from postroom.core.settings import Runner
 from postroom.forges.code_host import CodeHost
 from postroom.forges.model import PullRequest
 from postroom.unattended.issues import decide
-from postroom.unattended.issues.decide import theirs as rules
+from postroom.unattended.issues.decide import external_pulls as rules
 from postroom.unattended.issues.destinations import fetching
+from postroom.unattended.issues.external_pulls import reading
 from postroom.unattended.issues.ledger.store import Ledger
 from postroom.unattended.issues.model import FEEDBACK, ISSUE, MENTION, REPAIR, Work
 from postroom.unattended.issues.record import Record
-from postroom.unattended.issues.theirs import reading
 from postroom.unattended.runners.model import StartDecision
 
 ASKED_IN_WORDS = (FEEDBACK, MENTION)
@@ -27,7 +27,7 @@ FIX_TASK = (
 def find_obstacle(runner: Runner, record: Record, work: Work) -> str:
     """Return why this runner must not work on the pull request, for the person who has asked."""
     is_review = bool(record.reviewed_by(work))
-    pull = record.forge.theirs if is_review else record.theirs
+    pull = record.forge.external_pull if is_review else record.external_pull
     if not pull:
         return ""
     if record.forge.is_about_our_pull and not is_review:
@@ -41,8 +41,8 @@ def find_obstacle(runner: Runner, record: Record, work: Work) -> str:
 
 async def begin(db: Database, host: CodeHost, record: Record, work: Work) -> Record:
     """List the work under the pull request's title, which a follow-up lacks, and add where it goes."""
-    pull = record.forge.theirs
-    if pull and (record.theirs or record.reviewed_by(work)):
+    pull = record.forge.external_pull
+    if pull and (record.external_pull or record.reviewed_by(work)):
         await Ledger(db).describe(record.origin.subject, title=pull.title, url=pull.url)
     return await reading.with_destination(host, record, work)
 
@@ -54,7 +54,7 @@ def requested_commit(pull: PullRequest, work: Work) -> str:
 
 async def adapt(decision: StartDecision, runner: Runner, host: CodeHost, record: Record, work: Work) -> StartDecision:
     """Start from the forge's head of the branch, and give a label its task. A fork's commit is merged by its id."""
-    pull = record.theirs
+    pull = record.external_pull
     kind = work.todo.kind
     if not pull:
         return decision

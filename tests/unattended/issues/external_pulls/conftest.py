@@ -1,6 +1,6 @@
 import pytest
 
-from unattended.issues.theirs.contribution import Contribution
+from unattended.issues.external_pulls.contribution import Contribution
 
 
 @pytest.fixture

@@ -18,8 +18,8 @@ from postroom.errors import PostroomError
 from postroom.forges import connect
 from postroom.server.rehearsal_daemon import Confined
 from postroom.unattended.rehearsal import agent
+from postroom.unattended.rehearsal.environment import MARK, open_environment
 from postroom.unattended.rehearsal.names import LONGEST_S, Name
-from postroom.unattended.rehearsal.stage import MARK, open_stage
 
 
 @pytest.fixture
@@ -29,13 +29,13 @@ def temporary(user, monkeypatch):
 
 
 def test_the_folder_and_the_runs_of_a_killed_rehearsal_go_and_those_of_a_running_one_stay(temporary):
-    with open_stage() as running:
+    with open_environment() as running:
         killed = Name(f"{'0' * 8}{running.name.id[8:]}")
         killed.folder.mkdir()
         command = ["/bin/sh", "-c", "echo; read line"]
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={MARK: str(killed)}) as run:
             run.stdout.readline()  # until the program runs, its variables cannot be read
-            with open_stage():
+            with open_environment():
                 assert run.wait(PATIENCE_S) == -signal.SIGKILL
                 assert killed.is_over
                 assert not running.name.is_over
@@ -60,15 +60,15 @@ def test_the_socket_fits_however_long_the_temporary_folder_is(temporary, monkeyp
 
 @pytest.mark.matrix
 def test_the_daemon_answers_and_ends_with_its_parent(temporary):
-    with open_stage() as stage:
-        stage.start_daemon({}, token="token")
-        assert stage.call("GET", "/v1/polls") == []
+    with open_environment() as environment:
+        environment.start_daemon({}, token="token")
+        assert environment.call("GET", "/v1/polls") == []
         with pytest.raises(PostroomError, match="the daemon refused"):
-            stage.call("POST", "/v1/todos", {})
-        stage._daemon.stdin.close()  # as the parent's death does
-        stage._daemon.wait(PATIENCE_S)
+            environment.call("POST", "/v1/todos", {})
+        environment._daemon.stdin.close()  # as the parent's death does
+        environment._daemon.wait(PATIENCE_S)
         with pytest.raises(PostroomError, match="the daemon does not answer"):
-            stage.call("GET", "/v1/polls")
+            environment.call("GET", "/v1/polls")
 
 
 async def test_the_daemon_sees_only_its_own_issue_account_and_status(github, monkeypatch):

@@ -7,7 +7,7 @@ from postroom.forges.code_host import CodeHost
 from postroom.forges.feedback import read_reports
 from postroom.forges.model import PullRequest
 from postroom.unattended.issues import decide, state
-from postroom.unattended.issues.decide import theirs as rules
+from postroom.unattended.issues.decide import external_pulls as rules
 from postroom.unattended.issues.forge_view import View
 from postroom.unattended.issues.model import Work
 from postroom.unattended.issues.notices import wording
@@ -16,7 +16,7 @@ from postroom.unattended.issues.record import Record
 
 async def with_destination(host: CodeHost, record: Record, work: Work) -> Record:
     """Add where a todo's work goes. It is asked again before the push, since a branch may become protected."""
-    pull = record.theirs
+    pull = record.external_pull
     if not pull:
         return record
     is_protected = not pull.fork and await host.is_protected(pull.head)

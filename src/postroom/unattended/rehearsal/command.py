@@ -1,4 +1,4 @@
-"""The course of a rehearsal: find out, ask, play, clean up, report."""
+"""Perform `postroom rehearse`: find the repository, ask the user, run the steps, clean up and report."""
 
 import asyncio
 import json
@@ -16,8 +16,8 @@ from postroom.forges import http
 from postroom.forges.connect import connect
 from postroom.forges.errors import BadToken, ForgeError
 from postroom.unattended.onboarding.options import Options
-from postroom.unattended.rehearsal.play import Play, Skipped
-from postroom.unattended.rehearsal.stage import open_stage
+from postroom.unattended.rehearsal.environment import open_environment
+from postroom.unattended.rehearsal.steps import RehearsalSteps, Skipped
 from postroom.unattended.rehearsal.target import Target, find_target
 from postroom.unattended.rehearsal.traffic import Traffic
 
@@ -28,6 +28,8 @@ CLEAN_UP = "clean-up"
 
 @dataclass(frozen=True, kw_only=True)
 class Result:
+    """How one step has ended."""
+
     step: str
     outcome: Outcome
     text: str
@@ -36,6 +38,8 @@ class Result:
 
 @dataclass(frozen=True, kw_only=True)
 class Rehearsal:
+    """One call of the command, with its dialog and its report file."""
+
     dialog: Dialog
     report: Path | None = None
     is_agreed: bool = False
@@ -80,19 +84,19 @@ class Rehearsal:
     def _perform(self, target: Target) -> bool:
         results: list[Result] = []
         forge = connect(target.location, target.credential.token)
-        with open_stage() as stage:
-            traffic = Traffic(stage.folder)
+        with open_environment() as environment:
+            traffic = Traffic(environment.folder)
             http.tap.set(traffic.exchange)
-            play = Play(stage, target, forge)
+            steps = RehearsalSteps(environment, target, forge)
             with asyncio.Runner() as loop:
                 try:
-                    for step, act in play.steps.items():
-                        results.append(self._take(loop, step, act))
-                        if results[-1].outcome == "failed" and not (step == "token" and play.has_begun):
+                    for step, act in steps.by_name.items():
+                        results.append(self._run_step(loop, step, act))
+                        if results[-1].outcome == "failed" and not (step == "token" and steps.has_begun):
                             break  # after a token that is too narrow, the other steps name what it lacks
                 finally:
-                    if play.has_begun:
-                        results.append(self._take(loop, CLEAN_UP, play.clean_up))
+                    if steps.has_begun:
+                        results.append(self._run_step(loop, CLEAN_UP, steps.clean_up))
                     loop.run(forge.aclose())
                     self._write_report(target, traffic, results)
         outcomes = {each.step: each.outcome for each in results}
@@ -100,7 +104,7 @@ class Rehearsal:
         self._conclude(results, has_passed=has_passed)
         return has_passed
 
-    def _take(self, loop: asyncio.Runner, step: str, act: Callable[[], Awaitable[str]]) -> Result:
+    def _run_step(self, loop: asyncio.Runner, step: str, act: Callable[[], Awaitable[str]]) -> Result:
         async def attempt() -> tuple[Outcome, str]:
             try:
                 return "passed", await act()

@@ -1,4 +1,4 @@
-"""Where a subject stands, as the status comment and the list of issues say it."""
+"""The status of a subject, as the status comment and the list of issues show it."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -40,8 +40,8 @@ def is_reported(todo: Todo) -> bool:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Standing:
-    """Where a subject stands."""
+class SubjectStatus:
+    """A subject's state in words, and what it waits for."""
 
     state: str
     todo: Todo | None
@@ -56,9 +56,9 @@ class Standing:
     summary: str = ""
 
 
-def standing_of(
+def status_of(
     work: Sequence[Todo], publications: Sequence[Todo], pulls: Sequence[OwnPull], entry: LedgerEntry | None
-) -> Standing:
+) -> SubjectStatus:
     """Describe a subject by its active todo, or else by the one that ended last."""
     pull = _current_pull(pulls)
     has_pull = bool(pull and pull.state == "open")
@@ -68,11 +68,11 @@ def standing_of(
     todo = max(counted, key=_relevance, default=None)
     if pull and pull.closed_at and not (todo and _outlives(todo, pull)):
         if pull.state != "merged":
-            return Standing(state="the pull request was closed", todo=todo, pull=pull)
-        return Standing(state=UNFINISHED if pull.remaining else "merged", todo=todo, pull=pull)
+            return SubjectStatus(state="the pull request was closed", todo=todo, pull=pull)
+        return SubjectStatus(state=UNFINISHED if pull.remaining else "merged", todo=todo, pull=pull)
     is_at_rest = all(other.is_finished for other in counted) and not (entry and entry.hold)
     if pull and pull.waits_behind and is_at_rest:
-        return Standing(
+        return SubjectStatus(
             state="published, but it has a conflict",
             todo=todo,
             pull=pull,
@@ -80,20 +80,22 @@ def standing_of(
             wait_cause=WaitCause.TURN,
         )
     if not todo:
-        return Standing(state=_VERDICTS[verdict] if has_pull else "done", todo=None, pull=pull)
+        return SubjectStatus(state=_VERDICTS[verdict] if has_pull else "done", todo=None, pull=pull)
     if entry and entry.waiting_id == todo.id and not todo.is_finished:
         cause = WaitCause(entry.wait_cause) if entry.wait_cause else None
-        return Standing(state="queued", todo=todo, pull=pull, waits_for=entry.waits_for, wait_cause=cause)
+        return SubjectStatus(state="queued", todo=todo, pull=pull, waits_for=entry.waits_for, wait_cause=cause)
     if todo.state != "done":
         state = "waiting for an answer" if todo.blocked == "answer" else _STATES[todo.shown]
         reason = (todo.note or "").strip().partition("\n")[0] if todo.shown == "failed" else ""
-        return Standing(state=state, todo=todo, pull=pull, summary=clip(reason, results.MAX_REASON))
+        return SubjectStatus(state=state, todo=todo, pull=pull, summary=clip(reason, results.MAX_REASON))
     effect = max(publications, key=lambda publication: publication.id, default=None)
     if effect and effect.reason and entry and entry.hold:
-        return Standing(state="held", todo=todo, pull=pull, waits_for=f"a person, since {entry.held_for}", is_held=True)
+        return SubjectStatus(
+            state="held", todo=todo, pull=pull, waits_for=f"a person, since {entry.held_for}", is_held=True
+        )
     if state := _publication_state(todo, effect, has_pull=has_pull, verdict=verdict):
-        return Standing(state=state, todo=todo, pull=pull)
-    return Standing(state="done", todo=todo, pull=pull, summary=results.summary_of(todo))
+        return SubjectStatus(state=state, todo=todo, pull=pull)
+    return SubjectStatus(state="done", todo=todo, pull=pull, summary=results.summary_of(todo))
 
 
 def _describe_turn(pull: OwnPull) -> str:

@@ -16,8 +16,8 @@ from postroom.forges.person import PEOPLE, Right
 from postroom.git.repository import GitError
 from postroom.unattended.rehearsal.agent import FILE, ask_for
 from postroom.unattended.rehearsal.cleanup import clean_up
+from postroom.unattended.rehearsal.environment import RehearsalEnvironment
 from postroom.unattended.rehearsal.retries import retrying
-from postroom.unattended.rehearsal.stage import Stage
 from postroom.unattended.rehearsal.target import NAME, Target
 
 STEP_S = 240
@@ -33,9 +33,14 @@ class Skipped(Exception):
     """A step was left out, for this reason."""
 
 
-class Play:
-    def __init__(self, stage: Stage, target: Target, forge: Forge) -> None:
-        self._stage, self._name, self._target, self._forge = stage, stage.name, target, forge
+class RehearsalSteps:
+    """The steps of one rehearsal, and what they have created on the forge so far."""
+
+    def __init__(self, environment: RehearsalEnvironment, target: Target, forge: Forge) -> None:
+        self._environment = environment
+        self._name = environment.name
+        self._target = target
+        self._forge = forge
         self._person = PEOPLE[forge.location.kind](forge)
         self._access: Access | None = None
         self._issue: Ref | None = None
@@ -43,7 +48,7 @@ class Play:
         self._is_started = self._is_labelled = self._has_commented = False
 
     @property
-    def steps(self) -> dict[str, Callable[[], Awaitable[str]]]:
+    def by_name(self) -> dict[str, Callable[[], Awaitable[str]]]:
         return {
             "token": self._check_token,
             "issue": self._open_issue,
@@ -60,9 +65,11 @@ class Play:
         return bool(self._access)
 
     async def clean_up(self) -> str:
-        self._stage.stop_daemon()
+        self._environment.stop_daemon()
         found = await retrying(
-            lambda: clean_up(self._stage, self._forge, self._person, lambda each: each == self._name or each.is_over)
+            lambda: clean_up(
+                self._environment, self._forge, self._person, lambda each: each == self._name or each.is_over
+            )
         )
         earlier = len(found - {self._name})
         also = f", also those of {earlier} interrupted rehearsal{'s' * (earlier > 1)}" * bool(earlier)
@@ -107,7 +114,7 @@ class Play:
         if not self._is_labelled:
             await self._start()
             todo = {"queue": NAME, "title": self._name.title, "payload": {"text": ask_for("issue")}}
-            self._stage.call("POST", "/v1/todos", todo)
+            self._environment.call("POST", "/v1/todos", todo)
         pull = await self._await_push("issue")
         if self._is_labelled and self._issue:
             await self._await_reply(self._issue)
@@ -145,7 +152,8 @@ class Play:
         if self._is_started:
             return
         assert self._access
-        stage, git = self._stage, self._stage.git
+        environment = self._environment
+        git = environment.git
         origin = {
             "remote.origin.url": self._forge.git_url,
             "remote.origin.fetch": "+refs/heads/*:refs/remotes/origin/*",
@@ -154,13 +162,14 @@ class Play:
             git("config", key, value)
         with self._needing("code", "push"):
             base = await retrying(self._prepare_base)
-        settings = self._target.settings(stage, self._access, base=base)
-        stage.start_daemon(settings, token=self._target.credential.token)
+        settings = self._target.settings(environment, self._access, base=base)
+        environment.start_daemon(settings, token=self._target.credential.token)
         self._is_started = True
         await self._until(
             "the first poll has not ended",
             lambda _: any(
-                each["polled_at"] or (each["error"] and not self._issue) for each in stage.call("GET", "/v1/polls")
+                each["polled_at"] or (each["error"] and not self._issue)
+                for each in environment.call("GET", "/v1/polls")
             ),
         )
 
@@ -170,14 +179,15 @@ class Play:
         With a fork nothing may be pushed to the repository itself, so the base is its default branch.
         """
         assert self._access
-        git, base = self._stage.git, self._access.repository.default_branch if self._forge.fork else self._name.base
+        git = self._environment.git
+        base = self._access.repository.default_branch if self._forge.fork else self._name.base
         if self._forge.fork:
-            self._stage.remote(self._forge, "fetch", "--no-tags", "origin", f"+{base}:refs/remotes/origin/{base}")
+            self._environment.remote(self._forge, "fetch", "--no-tags", "origin", f"+{base}:refs/remotes/origin/{base}")
             return base
         if not git.resolve("HEAD"):
             committer = git if {"user.name", "user.email"} <= self._target.identity.keys() else git.by("postroom")
             committer("commit", "--allow-empty", f"--message={self._name.title} [skip ci]")
-        self._stage.remote(self._forge, "push", "origin", f"HEAD:refs/heads/{base}")
+        self._environment.remote(self._forge, "push", "origin", f"HEAD:refs/heads/{base}")
         return base
 
     async def _await_push(self, word: str) -> PullRequest:
@@ -205,20 +215,20 @@ class Play:
         """Return the daemon's view of its work, once that meets a condition."""
         deadline, polled_at = time.monotonic() + STEP_S, -float("inf")
         while True:
-            [work, *_] = self._stage.call("GET", "/v1/issues")["issues"] or [{"rounds": [], "pull": None}]
+            [work, *_] = self._environment.call("GET", "/v1/issues")["issues"] or [{"rounds": [], "pull": None}]
             if holds(work):
                 return work
             if work.get("publication_failure") and not work["is_publishing"]:
                 hint = f"A pull request needs {self._person.needs['pulls']}."
                 raise PostroomError(f"{failure}: {work['publication_failure'].rstrip('.')}", hint=hint)
             if polls and time.monotonic() > polled_at + POLL_S[self._forge.location.kind]:
-                self._stage.call("POST", f"/v1/sources/{NAME}/poll")
+                self._environment.call("POST", f"/v1/sources/{NAME}/poll")
                 polled_at = time.monotonic()
             await self._pause(deadline, failure, 0.2)
 
     async def _pause(self, deadline: float, failure: str, seconds: float) -> None:
         """Raise PostroomError, with the daemon's reasons, if waiting is of no use."""
-        problems, is_late = self._stage.call("GET", "/v1/status")["problems"], time.monotonic() > deadline
+        problems, is_late = self._environment.call("GET", "/v1/status")["problems"], time.monotonic() > deadline
         reasons = [each["why"] for each in problems if is_late or each["kind"] in _LASTING]
         if reasons or is_late:
             raise PostroomError(": ".join([failure + f" within {STEP_S} s" * is_late, *reasons]))
@@ -226,7 +236,7 @@ class Play:
 
     def _has_word(self, commit: str, word: str) -> bool:
         try:
-            return word in self._stage.git("show", f"{commit}:{FILE}").split()
+            return word in self._environment.git("show", f"{commit}:{FILE}").split()
         except GitError:
             return False
 

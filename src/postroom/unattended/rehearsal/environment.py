@@ -32,9 +32,12 @@ PYTHON = [sys.executable, "-P", "-m"]
 START_S = 60
 
 
-class Stage:
+class RehearsalEnvironment:
+    """A temporary folder with a clone and a daemon, apart from the user's own."""
+
     def __init__(self, name: Name) -> None:
-        self.name, self.folder = name, name.folder
+        self.name = name
+        self.folder = name.folder
         self.git = Git(self.folder / "clone")
         self._daemon: subprocess.Popen[bytes] | None = None
 
@@ -59,7 +62,7 @@ class Stage:
                 start_new_session=True,
             )
         if not (daemon.stdout and select.select([daemon.stdout], [], [], START_S)[0] and daemon.stdout.readline()):
-            raise self._silence()
+            raise self._no_answer_error()
 
     def call(self, method: str, path: str, body: Any = None) -> Any:
         """Ask the rehearsal's daemon."""
@@ -67,7 +70,7 @@ class Stage:
         try:
             status, data = send(daemon, Request(method, path, {}, "" if body is None else json.dumps(body)))
         except (OSError, LookupError):
-            raise self._silence() from None
+            raise self._no_answer_error() from None
         if status >= 400:
             raise PostroomError(f"the daemon refused {method} {path}: {data.decode()}")
         return json.loads(data or "null")
@@ -79,29 +82,33 @@ class Stage:
         self._daemon = None
         _end_processes(self.name)
 
-    def _silence(self) -> PostroomError:
+    def _no_answer_error(self) -> PostroomError:
         last = (self.folder / "log").read_text(errors="replace").strip().rpartition("\n")[2]
         return PostroomError(f"the daemon does not answer. {last}".strip())
 
 
 @contextmanager
-def open_stage() -> Iterator[Stage]:
-    """A folder has a rehearsal's name only while that holds its lock, or after it was killed."""
+def open_environment() -> Iterator[RehearsalEnvironment]:
+    """Remove what killed rehearsals have left, and yield a new environment, which is removed afterwards.
+
+    A folder has a rehearsal's name only while that holds its lock, or after it was killed.
+    """
     for folder in short_temporary_root().glob("postroom-rehearsal-*"):
         with suppress(OSError):  # it is in use, or gone
             if (old := Name.of(folder.name)) and old.folder == folder and folder.lstat().st_uid == os.getuid():
                 with _locked(folder):
                     _end_processes(old)
                     shutil.rmtree(folder)
-    stage, folder = Stage(Name.new()), Path(tempfile.mkdtemp(prefix="postroom-", dir=short_temporary_root()))
+    environment = RehearsalEnvironment(Name.new())
+    folder = Path(tempfile.mkdtemp(prefix="postroom-", dir=short_temporary_root()))
     with _locked(folder):
-        folder.rename(stage.folder)
+        folder.rename(environment.folder)
         try:
-            Git(stage.folder)("init", "--quiet", "--template=", str(stage.git.folder))
-            yield stage
+            Git(environment.folder)("init", "--quiet", "--template=", str(environment.git.folder))
+            yield environment
         finally:
-            stage.stop_daemon()
-            shutil.rmtree(stage.folder, ignore_errors=True)
+            environment.stop_daemon()
+            shutil.rmtree(environment.folder, ignore_errors=True)
 
 
 @contextmanager

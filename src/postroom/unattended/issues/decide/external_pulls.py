@@ -1,4 +1,4 @@
-"""The rules about a person's pull request, as pure functions. Those that take a record expect its `theirs`."""
+"""The rules about a person's pull request, as pure functions. Those that take a record expect its `external_pull`."""
 
 from collections.abc import Collection
 
@@ -32,7 +32,7 @@ def screen_request(record: Record, remark: Remark) -> Decline | None:
     """Decline a comment or review, unless it mentions Postroom and is about a commit that its author could see."""
     source = record.source
     issue = record.forge.issue
-    pull = record.forge.theirs
+    pull = record.forge.external_pull
     activity = remark.activity
     assert issue
     assert pull
@@ -54,7 +54,7 @@ def screen_request(record: Record, remark: Remark) -> Decline | None:
 def screen_commit(record: Record, remark: Remark) -> Decline | None:
     """Decline a request about a fork's pull request that has changed since."""
     issue = record.forge.issue
-    pull = record.forge.theirs
+    pull = record.forge.external_pull
     assert issue
     assert pull
     is_approved = any(work.todo.trusted and work.facts.get("ref") == pull.head_sha for work in record.work)
@@ -86,7 +86,7 @@ def withdrawal(record: Record, work: Work) -> str:
 
 def refusal(record: Record, work: Work, repository: Repository, *, is_protected: bool) -> str:
     """Return why a todo's work must not be pushed to the pull request's branch, or an empty string."""
-    pull = record.theirs
+    pull = record.external_pull
     assert pull
     if pull.fork:
         return "its branch is in a fork"

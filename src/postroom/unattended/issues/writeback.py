@@ -1,4 +1,4 @@
-"""Which sources are written back to, as far as any daemon on this database has said."""
+"""What Postroom writes back to each source. The daemons of a database share that in the table `outlets`."""
 
 import asyncio
 from collections.abc import Callable, Collection, Mapping
@@ -13,8 +13,8 @@ if TYPE_CHECKING:  # an embedded client imports this module, and has no settings
 
 
 @dataclass(frozen=True)
-class Outlet:
-    """What a transition needs to know of a source. It has no secrets."""
+class Writeback:
+    """Whether one source gets pull requests and replies. Unlike the source's settings, it has no secrets."""
 
     name: str
     provider: str
@@ -25,8 +25,8 @@ class Outlet:
     """The source's `team_settings`, for a machine that joins."""
 
 
-class Outlets:
-    """The sources that any daemon writes back to.
+class Writebacks:
+    """The `Writeback` of each source that any daemon has.
 
     A process's own settings come first. An embedded client has no `sources`.
     """
@@ -35,25 +35,27 @@ class Outlets:
         self._outbox = outbox
         self._sources = sources
         self._ticking = asyncio.Lock()
-        self._announced: list[Outlet] | None = None
-        self._stored: dict[str, Outlet] = {}
+        self._announced: list[Writeback] | None = None
+        self._stored: dict[str, Writeback] = {}
         self._settings: Mapping[str, Source] | None = None
-        self._local: dict[str, Outlet] = {}
+        self._local: dict[str, Writeback] = {}
 
-    def get(self, name: str | None) -> Outlet | None:
-        return self._local_outlets().get(name or "") or self._stored.get(name or "")
+    def get(self, name: str | None) -> Writeback | None:
+        return self._local_writebacks().get(name or "") or self._stored.get(name or "")
 
-    def all(self) -> Collection[Outlet]:
-        return (self._stored | self._local_outlets()).values()
+    def all(self) -> Collection[Writeback]:
+        return (self._stored | self._local_writebacks()).values()
 
     async def tick(self) -> None:
-        """Store this daemon's outlets if they have changed, and read those of the others."""
+        """Store this daemon's writebacks if they have changed, and read those of the others."""
         async with self._ticking:  # a run's start ticks too
             await self._exchange()
 
     async def _exchange(self) -> None:
         active = [
-            outlet for outlet in self._local_outlets().values() if outlet.publish or outlet.replies or outlet.responds
+            writeback
+            for writeback in self._local_writebacks().values()
+            if writeback.publish or writeback.replies or writeback.responds
         ]
 
         async def announce(tx: TodoTransaction) -> None:
@@ -65,18 +67,18 @@ class Outlets:
             self._announced = active
         rows = await self._outbox.db.run("issues.outlets")
         self._stored = {
-            name: Outlet(name, provider, bool(publish), bool(replies), bool(responds))
+            name: Writeback(name, provider, bool(publish), bool(replies), bool(responds))
             for name, provider, publish, replies, responds in rows
         }
 
-    def _local_outlets(self) -> dict[str, Outlet]:
+    def _local_writebacks(self) -> dict[str, Writeback]:
         if not self._sources:
             return {}
         settings = self._sources()
         if settings is not self._settings:
             self._settings = settings
             self._local = {
-                name: Outlet(
+                name: Writeback(
                     name, source.provider, source.publish, source.replies, source.responds, source.team_settings
                 )
                 for name, source in settings.items()

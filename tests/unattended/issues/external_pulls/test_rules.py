@@ -8,8 +8,8 @@ import pytest
 
 from postroom.forges.model import Action, Activity, Issue, PullRequest, Ref, Repository
 from postroom.sources.settings import Source
+from postroom.unattended.issues.decide import external_pulls as rules
 from postroom.unattended.issues.decide import reviews
-from postroom.unattended.issues.decide import theirs as rules
 from postroom.unattended.issues.decisions import Decline, FollowUp, Review, Skip, Stop, Wait
 from postroom.unattended.issues.forge_view import Remark, View
 from postroom.unattended.issues.model import Work
@@ -26,7 +26,9 @@ def record(*, source=(), pull=(), issue=(), account="bot", **fields):
     return Record(
         source=Source(name="forge", provider="github", push_to_pull_requests=True, **settings),
         origin=Origin(source="forge", subject="github:acme/shop#8", repository="acme/shop", item="#8"),
-        forge=View(issue=Issue.model_construct(**issue), theirs=PullRequest.model_construct(**pull), account=account),
+        forge=View(
+            issue=Issue.model_construct(**issue), external_pull=PullRequest.model_construct(**pull), account=account
+        ),
         **fields,
     )
 

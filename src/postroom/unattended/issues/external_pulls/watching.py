@@ -22,9 +22,10 @@ from postroom.sources.polling.store import wake_poller
 from postroom.sources.rules import fit_key
 from postroom.sources.settings import Source
 from postroom.unattended.issues import decide, state
+from postroom.unattended.issues.decide import external_pulls as rules
 from postroom.unattended.issues.decide import reviews
-from postroom.unattended.issues.decide import theirs as rules
 from postroom.unattended.issues.decisions import FollowUp, Stop, Wait
+from postroom.unattended.issues.external_pulls import reading
 from postroom.unattended.issues.forge_view import View
 from postroom.unattended.issues.model import REPAIR, milliseconds
 from postroom.unattended.issues.notices.replies import Replies
@@ -32,7 +33,6 @@ from postroom.unattended.issues.origin import Origin
 from postroom.unattended.issues.pulls.store import OwnPulls
 from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.store import IssueStore, PullKey, request_reconcile
-from postroom.unattended.issues.theirs import reading
 
 LATE_WEBHOOK_MS = 3_600_000
 """A webhook does not say when its comment was written."""

@@ -1,0 +1,1 @@
+"""Work on external pull requests: those that other people have opened. See docs/unattended/feedback.md."""

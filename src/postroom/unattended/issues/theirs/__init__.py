@@ -1,1 +1,0 @@
-"""Work on the pull requests of other people. See docs/unattended/feedback.md."""
