@@ -40,7 +40,7 @@ ROUTES = {
     "/v1/plans": BULK,
     "/v1/plans/{id}/steps": BULK,
     "/v1/todos/heartbeats": Limit(bytes=4 * MIB, values=100_000),
-    # Oversized results are replaced and long notes truncated, so that finished work is not lost.
+    # These admit more than a todo may store, so that a long note is truncated and a large result gets its own error.
     "/v1/todos/outcomes": BULK,
     "/v1/todos/{id}/complete": BULK,
     "/v1/todos/{id}/fail": BULK,
