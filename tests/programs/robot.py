@@ -21,7 +21,7 @@ PROGRAM = KnownProgram(
     plugin=Plugin(edit_tools="edit"),
     approval="--allow=postroom",
     screen={
-        "composer": r"^> ",
+        "composer": r"^>(?=\s|$)",  # tmux trims the blank after an empty prompt
         "end": r"^─{3,}",
         "pasted": r"\[Pasted",
         "working": [r"esc to stop"],

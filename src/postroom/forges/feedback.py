@@ -10,8 +10,13 @@ from postroom.forges.hidden import remove_comments
 from postroom.forges.model import Action, Activity, Check, CheckState, Quoted, Verdict
 from postroom.forges.tracker import Tracker
 
-MAX_ROUNDS = 3
+MAX_AUTOMATIC_REPAIRS = 3
+"""How often failed CI or a review bot sends a pull request back to its agent before a person has to step in.
+
+It applies to unattended pull requests, to those of other people, and to `plan publish --follow`.
+"""
 MAX_CONFLICT_REPAIRS = 5
+"""The same for merge conflicts, which are counted separately."""
 REMARKS = (Action.COMMENT, Action.REVIEW)
 UNTRUSTED = "who has no write access"
 MAX_REPORTS = 5

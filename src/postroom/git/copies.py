@@ -1,4 +1,4 @@
-"""The ignored files that the `copy` setting brings into a workspace."""
+"""The ignored files that a runner's `copy` setting brings into a workspace. For worktrees, see `provisioning`."""
 
 import hashlib
 import os

@@ -113,7 +113,7 @@ def ignored_paths(clone: Clone) -> list[str]:
     return [path.removesuffix("/") for path in listed]
 
 
-def list_ignored(clone: Clone, *, since_ns: int, omit: Sequence[str]) -> list[str]:
+def list_modified_ignored(clone: Clone, *, since_ns: int, omit: Sequence[str]) -> list[str]:
     """Return the ignored files that were modified since a time, without installed packages and caches of tools."""
     files = _walk_without_caches(clone.folder, ignored_paths(clone), omit=set(omit))
     return sorted({path for path, status in files if status.st_mtime_ns >= since_ns})

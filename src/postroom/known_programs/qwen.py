@@ -7,6 +7,7 @@ FOLDER = "${QWEN_HOME:-~/.qwen}"
 PROGRAM = KnownProgram(
     title="Qwen Code",
     command="qwen",
+    rank=6,
     mcp_client="qwen-cli-mcp-client-postroom",
     project_files=("QWEN.md", ".qwen"),
     user_instructions=("QWEN.md",),

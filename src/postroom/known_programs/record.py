@@ -134,7 +134,11 @@ class KnownProgram(NamedTuple):
     terminal_options: tuple[str, ...] = ()
     """Further options that `postroom run` adds."""
     screen: Mapping[str, object] = {}
-    """How to read its tmux pane, with the keys of a table in `programs.toml`. A team's members need this."""
+    """How to read its tmux pane, with the keys of `Program` in `mail/delivery/programs.py`. A team's members need this.
+
+    `composer`, `end`, `pasted`, `working` and `dialog` are required. The program has to redraw its screen: a word
+    such as "thinking" that stays among the last rows would count as work that is still going on.
+    """
     headless: Headless | None = None
 
 

@@ -1,4 +1,7 @@
-"""List what a user's clone has besides its commit: the installed packages, the builds and the local settings."""
+"""Choose the ignored files of a user's clone that a new worktree, or a check's copy, gets.
+
+Those are the installed packages, the builds and the local settings. Begin at `list_installed()`.
+"""
 
 import os
 import posixpath
@@ -142,7 +145,9 @@ def list_installed(
     inner: list[str] | None = None,
     follows: Follows | None = None,
 ) -> Installed:
-    """`work_tree` stands in for the clone, and has the `commit` of its present files. `omit` has outermost paths.
+    """Return the ignored files and the submodules to copy, within `MAX_BYTES`, and what is left out.
+
+    `work_tree` stands in for the clone, and has the `commit` of its present files. `omit` has outermost paths.
 
     `inner` has the paths to take from submodules, which are otherwise taken whole. By default, the links that lead to
     the user's data are followed.

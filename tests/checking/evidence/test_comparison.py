@@ -77,7 +77,7 @@ def brief(findings):
         (1, "a b!", "check_fails b"),
     ],
 )
-def test_the_change_beside_the_base(base, head, expected):
+def test_a_failure_is_old_or_new_by_its_result_on_the_base(base, head, expected):
     assert brief(CheckFindings(compare(base, head)).verdict()) == expected
 
 

@@ -109,7 +109,10 @@ class Comparison:
 
     @cached_property
     def old_failures(self) -> set[Test]:
-        """The tests that fail here as on the base. Of a function that also has passing cases, the same must fail."""
+        """The tests that fail on both sides, with the same messages. `is_excused` decides about the whole check.
+
+        If some cases of a parametrized test pass on the base, only those that fail there may fail here.
+        """
         on_base = self.base_tally
         on_head = self.head.tally
         if not (on_base and on_head):
@@ -172,7 +175,7 @@ class Comparison:
 
     @property
     def is_excused(self) -> bool:
-        """Whether only what fails on the base fails here, and nothing else can hide behind the exit code."""
+        """Whether the failed check is accepted: it has only old failures, and no other can hide behind them."""
         if self.has_machine_changed:
             return False
         if self.linter:
@@ -196,7 +199,7 @@ class Comparison:
 
     @property
     def has_machine_changed(self) -> bool:
-        """Whether something fails on both sides that was seen to pass on the base. That is never an old failure."""
+        """Whether something fails on both sides that once passed on the base. The check is then never excused."""
         if not self.base or self.base.result.has_passed or self.head.result.has_passed:
             return False
         if self.base_tally and self.head.tally and self.base_tally.failing & self.head.tally.failing:

@@ -23,6 +23,10 @@ from postroom.queue.todos.store import TodoStore
 from postroom.queue.todos.transitions import TodoTransaction
 
 MAX_REFUSALS = 3
+"""How often a "done" is sent back before the todo asks the user.
+
+Failed checks, the manual's "tries", and checks without a verdict are counted separately, each up to this limit.
+"""
 MAX_TURN_MAILS = 3
 _REPORT_IS_READY = "Your report is about {revision}. Later changes make it out of date. Go on with your work."
 _NO_VERDICT_AT_START = (

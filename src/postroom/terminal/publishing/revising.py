@@ -8,7 +8,7 @@ from postroom.core.plans import REVISION, PlanFeedback, PlanPull, PlanStart
 from postroom.core.request import call
 from postroom.core.text import first_lines, some_of
 from postroom.core.work import command_to_merge
-from postroom.forges.feedback import MAX_CONFLICT_REPAIRS, MAX_ROUNDS
+from postroom.forges.feedback import MAX_AUTOMATIC_REPAIRS, MAX_CONFLICT_REPAIRS
 from postroom.forges.feedback_text import join_parts
 from postroom.forges.remotes import Sources
 from postroom.git.remotes import default_remote
@@ -52,7 +52,7 @@ def read_feedback(git: Repository, plan: Plan, sources: Sources) -> Feedback:
 def find_limit(plan: Plan, feedback: Feedback) -> str:
     """Return the limit that keeps this feedback from a revision, unless a person asks for one."""
     history = _read_history(plan)
-    if feedback.takes_round and not feedback.has_person and history.rounds >= MAX_ROUNDS:
+    if feedback.takes_round and not feedback.has_person and history.rounds >= MAX_AUTOMATIC_REPAIRS:
         return f"{history.rounds} automatic revisions"
     if feedback.has_conflict and not feedback.has_person and history.conflict_repairs >= MAX_CONFLICT_REPAIRS:
         return f"{history.conflict_repairs} conflict repairs"

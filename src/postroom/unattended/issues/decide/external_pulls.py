@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from postroom.forges.accounts import handle, has_name
-from postroom.forges.feedback import MAX_ROUNDS
+from postroom.forges.feedback import MAX_AUTOMATIC_REPAIRS
 from postroom.forges.model import Action, PullRequest, Repository
 from postroom.forges.tokens import is_gh
 from postroom.sources.mentions import find_mentions
@@ -123,4 +123,4 @@ def repair(record: Record, head: str, handled: Collection[str]) -> Decline | Wai
     if record.is_publishing or any(work.todo.trusted for work in record.live):
         return Wait()  # the head is about to change
     rounds = sum(key.startswith(REPAIRED) for key in handled)
-    return Stop() if rounds >= MAX_ROUNDS else FollowUp()
+    return Stop() if rounds >= MAX_AUTOMATIC_REPAIRS else FollowUp()

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from postroom.forges.accounts import has_name
-from postroom.forges.feedback import MAX_ROUNDS, REMARKS, asks_for_changes, commands_in
+from postroom.forges.feedback import MAX_AUTOMATIC_REPAIRS, REMARKS, asks_for_changes, commands_in
 from postroom.forges.model import Action, Activity, Verdict
 from postroom.sources.mentions import NAME, is_review_command
 from postroom.sources.settings import Source
@@ -203,7 +203,7 @@ def _deliver_to_live_work(record: Record, remark: Remark) -> Join | Mail | None:
 
 
 def _follow_up(record: Record, *, takes_round: bool) -> FollowUp | Stop:
-    if takes_round and record.pull and record.pull.rounds >= MAX_ROUNDS:
+    if takes_round and record.pull and record.pull.rounds >= MAX_AUTOMATIC_REPAIRS:
         return Stop()
     joins = any(work.is_waiting(FEEDBACK) and work.todo.trusted for work in record.work)
     return FollowUp(

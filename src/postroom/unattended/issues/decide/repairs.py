@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from postroom.forges.feedback import MAX_CONFLICT_REPAIRS, MAX_ROUNDS, list_failed
+from postroom.forges.feedback import MAX_AUTOMATIC_REPAIRS, MAX_CONFLICT_REPAIRS, list_failed
 from postroom.forges.model import Check, CheckState
 from postroom.sources.settings import Source
 from postroom.unattended.issues.decide.ending import issue_withdrawal
@@ -66,7 +66,7 @@ def repair(record: Record) -> Decline | Wait | FollowUp | Stop:
     if record.live:
         return FollowUp()
     takes_round = bool(failures(record))
-    if record.pull.rounds >= MAX_ROUNDS and (takes_round or record.pull.stopped_at):
+    if record.pull.rounds >= MAX_AUTOMATIC_REPAIRS and (takes_round or record.pull.stopped_at):
         return Stop()
     has_conflict = bool(record.forge.pull and record.forge.pull.conflict)
     if has_conflict and record.pull.conflict_repairs >= MAX_CONFLICT_REPAIRS:

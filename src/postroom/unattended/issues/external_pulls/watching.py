@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 from postroom.forges.errors import ForgeError
-from postroom.forges.feedback import MAX_ROUNDS, REMARKS
+from postroom.forges.feedback import MAX_AUTOMATIC_REPAIRS, REMARKS
 from postroom.forges.model import Action, Activity, CheckState, PullRequest
 from postroom.queue.todos.requests import Draft, NewTodo
 from postroom.queue.todos.service import Todos
@@ -36,7 +36,10 @@ from postroom.unattended.issues.store import IssueStore, PullKey, request_reconc
 
 LATE_WEBHOOK_MS = 3_600_000
 """A webhook does not say when its comment was written."""
-STOPPED = f"Postroom has stopped after {MAX_ROUNDS} automatic repairs, and a check of this pull request still fails."
+STOPPED = (
+    f"Postroom has stopped after {MAX_AUTOMATIC_REPAIRS} automatic repairs, "
+    "and a check of this pull request still fails."
+)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from postroom.core.markdown import quoted
-from postroom.forges.feedback import MAX_ROUNDS
+from postroom.forges.feedback import MAX_AUTOMATIC_REPAIRS
 from postroom.forges.feedback_text import failed_checks, join_parts, remark
 from postroom.forges.model import Check, Ref
 from postroom.queue.todos.model import Todo
@@ -19,7 +19,7 @@ IGNORE_CHECKS = "If no change can fix a check, list it in the source's `ignore_c
 
 def used_up(pull: OwnPull) -> str:
     """Name the limit at which a pull request has stopped."""
-    if pull.rounds >= MAX_ROUNDS:
+    if pull.rounds >= MAX_AUTOMATIC_REPAIRS:
         return f"{pull.rounds} automatic follow-ups"
     return f"{pull.conflict_repairs} conflict repairs"
 
@@ -29,7 +29,7 @@ def stopped(pull: OwnPull) -> str:
         f"Postroom has stopped after {used_up(pull)}, and this pull request still needs work. "
         "Comment or review here to let it continue."
     )
-    return f"{text} {IGNORE_CHECKS}" if pull.rounds >= MAX_ROUNDS else text
+    return f"{text} {IGNORE_CHECKS}" if pull.rounds >= MAX_AUTOMATIC_REPAIRS else text
 
 
 def number_of(record: Record) -> str:

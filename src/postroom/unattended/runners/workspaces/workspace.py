@@ -254,7 +254,7 @@ class Workspace:
 
     def ignored_files(self, since_ns: int) -> list[str]:
         """Return the ignored files that were modified since a time, without copies, installed packages and caches."""
-        return generated.list_ignored(self._clone, since_ns=since_ns, omit=self._load().omitted)
+        return generated.list_modified_ignored(self._clone, since_ns=since_ns, omit=self._load().omitted)
 
     def secrets(self, warnings: list[str]) -> dict[str, str]:
         """Return the secrets in the copied and decrypted files, each with its source. Call this after `prepare`."""
