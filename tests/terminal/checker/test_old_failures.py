@@ -90,6 +90,21 @@ def test_the_last_step_is_blamed_for_breaking_a_test_that_was_repaired(team, tes
     assert team.show(last)["work"]["verdict"] == "failed"
 
 
+def test_a_test_that_one_predecessor_has_repaired_is_no_old_failure_any_more(team, runs):
+    commit_old_tests(team, runs, status=500)
+    ann = team.await_start(team.start("ann", "--worktree"))
+    bob = team.start("bob", "--worktree")
+    _, fix, fee, last = team.plan(fix=[], fee=[], last=["fix", "fee"])
+    do_step(ann, fix, f"sed -i s/500/200/ test_old.py; {COMMIT}")
+    do_step(bob, fee, feature("fee"))
+    claimed = bob.claim(last)
+    assert claimed["check"]["known_failures"] == []
+
+    bob.do(claimed["merge_command"])
+    bob.do(f"sed -i 's/(200,/(500,/' test_old.py; {COMMIT}")
+    assert "test_mail fails; the check passes on the code before this step" in bob.is_sent_back(last)
+
+
 def test_a_claim_knows_the_duration_from_the_run_on_the_starting_commit(team, runs):
     commit_old_tests(team, runs, status=200)
     team.await_start(team.start("ann", "--worktree", check=f"sleep 0.2; {CHECK}"))

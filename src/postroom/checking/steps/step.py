@@ -12,6 +12,8 @@ from postroom.git.merging import join_commits
 from postroom.git.repository import Repository
 
 START = "the starting commit"
+BEFORE_STEP = "the code before this step"
+"""The name of a base that has the work of earlier steps, whose tests may do otherwise than on the starting commit."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,7 +60,8 @@ def read_step(
     """
     earlier = EarlierWork(git, lineage, repository=repository, head=commit, start=plan_base.commit, drafts=drafts)
     merged = earlier.list_merged()
-    base = Base(_leave_out(git, join_commits(git, [*beginnings, *merged]), attempts), START)
+    base_commit = _leave_out(git, join_commits(git, [*beginnings, *merged]), attempts)
+    base = Base(base_commit, BEFORE_STEP if merged else START)
     test_reasons: dict[str, str] = {}
     for handover in [*lineage.predecessors, *lineage.follow_ups]:
         test_reasons |= handover.work.test_reasons

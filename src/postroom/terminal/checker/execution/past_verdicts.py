@@ -1,26 +1,35 @@
 """Read the verdicts that earlier checks of a repository have left in its history."""
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from postroom.checking.change.api import History
 from postroom.checking.findings import MAX_NAME, MAX_PATHS
 from postroom.checking.recipes.api import Project, Recipe
-from postroom.core.check_requests import KnownCheck
+from postroom.checking.steps.api import find_present
+from postroom.core.check_requests import Handover, KnownCheck
 from postroom.git.repository import Repository
 from postroom.terminal.checker.launch.start import Launch
 
 
-def describe_check(launch: Launch, git: Repository, commit: str) -> KnownCheck:
+def describe_check(launch: Launch, git: Repository, commit: str, predecessors: Sequence[Handover]) -> KnownCheck:
     """Return what any check of this repository has seen on a commit, or on its newest ancestor."""
     history, check = _open_history(launch, git)
     last = history.find_last_verdict(check, git, commit)
     if not last:
         return KnownCheck(command=launch.shown_command)
+
+    # That ancestor may lack a predecessor that has repaired a test, and the test has to stay repaired.
+    failures = list(last.old_failures)
+    for earlier in find_present(git, [handover.work.commit for handover in predecessors if handover.work.commit]):
+        seen = history.read(check, git.tree_of(earlier))
+        if seen.has_verdict:
+            failures = [name for name in failures if name in seen.old_failures]
     return KnownCheck(
         command=launch.shown_command,
         usual_s=round(last.duration_s, 1),
-        failing=len(last.old_failures),
-        known_failures=[name[:MAX_NAME] for name in last.old_failures[:MAX_PATHS]],
+        failing=len(failures),
+        known_failures=[name[:MAX_NAME] for name in failures[:MAX_PATHS]],
     )
 
 

@@ -105,7 +105,11 @@ class Bases:
     def find_reference(self, own: Base) -> Base:
         """Return the commit on which a failure has to be seen too, to count as old."""
         git = self._git
-        reference = self._find_first_claim() or (Base(self._start.commit, START) if self._follows_start else own)
+        reference = own
+        if first_claim := self._find_first_claim():
+            reference = first_claim
+        elif self._follows_start and self._start.commit != own.commit:
+            reference = Base(self._start.commit, START)
         newer = self._start.newer_base
         if newer and git.resolve(newer) and git.contains(self._files.commit, newer):
             return reference._replace(commit=join_commits(git, [newer, reference.commit]))

@@ -59,7 +59,7 @@ class ClaimHandler:
                 is_done_here = partial(self._connection.is_done_in, str(folder.root))
                 start = inspect_start(folder.git, request, start, log.read(), is_done_here)
                 start = add_what_is_missing(folder.git, request, start)
-            start = replace(start, check=describe_check(self._launch, folder.git, start.commit))
+            start = replace(start, check=describe_check(self._launch, folder.git, start.commit, request.predecessors))
         except OSError:
             logger.exception("the start of %s is recorded, but its warnings may be incomplete", request.todo_id)
         self._connection.record_start(request.id, start)
