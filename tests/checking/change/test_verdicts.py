@@ -168,6 +168,17 @@ def test_an_old_failure_with_another_cause_is_not_excused(shop):
     report = check_change(shop, "echo 'rate = 0' >> cart.py")
     assert not report.has_passed
     assert "test_rate fails differently here than on main" in report.explanation
+    assert "has no attribute 'rate'" in report.explanation.partition("The failure on main was:")[2]
+
+
+def test_a_traceback_is_shown_once_and_later_output_is_kept(shop):
+    sh(shop, add_test("test_rate", "assert cart.total < 3, 'the total is too high'") + "git commit -qam rate")
+    checks = checks_with(f"{PYTEST}; echo 'cart.py is badly formatted'; exit 1")
+    report = check_change(shop, "echo 'total = 3' > cart.py", checks=checks)
+    messages, _, tail = report.explanation.partition("The end of the output:")
+    assert "the total is too high" in messages
+    assert "the total is too high" not in tail
+    assert "cart.py is badly formatted" in tail
 
 
 @pytest.mark.parametrize("failing_run", [1, 2], ids=["in the check", "beside it"])

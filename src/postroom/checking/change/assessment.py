@@ -29,6 +29,8 @@ from postroom.core.text import first_lines, some_of
 from postroom.core.work import SuiteCounts
 
 SHOWN_TAIL_LINES = 15
+MIN_TELLING_LENGTH = 10
+"""A shorter line of a traceback, such as a bracket, could be part of any output."""
 MAX_EXPLAINED_FINDINGS = 50
 _MAY_NEED_FIX = ("fails_without_fix", "unloaded_without_fix", "new_tests_unobserved")
 _TOOLS_MAY_FIX = "the old code passes with the new dependencies and settings, which may be the fix"
@@ -395,11 +397,13 @@ class Assessment:
         parts = [result.reason]
         if tally and (tally.failing or tally.unloaded):
             new_failures = tally.failing - comparison.old_failures
-            parts.append(tally.messages(new_failures or comparison.old_failures, with_unloaded=True))
+            messages = tally.messages(new_failures or comparison.old_failures, with_unloaded=True)
+            parts.append(messages)
             parts += sentences
-            if not result.is_runner_alone:
+            parts.append(_describe_earlier_failures(comparison))
+            if not result.is_runner_alone and (rest := _list_lines_after(messages, result.command.tail)):
                 parts.append("\nThe end of the output:")
-                parts += result.command.tail.splitlines()[-SHOWN_TAIL_LINES:]
+                parts += rest
         else:
             parts.append(result.command.tail)
             if comparison.linter and comparison.linter.new:
@@ -425,3 +429,23 @@ class Assessment:
             )
             for finding in findings
         ]
+
+
+def _describe_earlier_failures(comparison: Comparison) -> str:
+    """Return the base's messages for the tests that fail differently now, or "" if there are none."""
+    tests = [test for test, status in account_old_tests(comparison).items() if status == "fails_differently"]
+    if not (tests and comparison.base_tally):
+        return ""
+    return f"\nThe failure on {comparison.base_name} was:\n{comparison.base_tally.messages(tests)}"
+
+
+def _list_lines_after(messages: str, output: str) -> list[str]:
+    """Return the last lines of a command's output, from where it stops repeating the failed tests' `messages`."""
+    shown = tuple(line for line in map(str.strip, messages.splitlines()) if len(line) >= MIN_TELLING_LENGTH)
+    rest: list[str] = []
+    for line in output.splitlines()[-SHOWN_TAIL_LINES:]:
+        if line.rstrip().endswith(shown):  # a runner may put a mark before it, such as pytest's "E"
+            rest.clear()
+        else:
+            rest.append(line)
+    return rest

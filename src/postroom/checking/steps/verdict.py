@@ -118,7 +118,8 @@ def list_untold(losses: Iterable[Loss], completion: Completion) -> list[Loss]:
 
 
 def list_failures(findings: Sequence[Finding]) -> list[str]:
-    if any(finding.kind == "new_failures" for finding in findings):  # `check_fails` names the old ones too
+    kinds = {finding.kind for finding in findings}
+    if kinds & {"new_failures", "different_failures"}:  # `check_fails` repeats those tests, and names the old ones too
         findings = [finding for finding in findings if finding.kind != "check_fails"]
     return list_lines(findings, "failure")
 

@@ -75,7 +75,8 @@ def describe_failure(result: Result, place: str) -> str:
         lines.append(
             f"The check makes a new database of its own. To replace yours in the same way: {result.own_prepare}"
         )
-    details = "\n".join(cut_middle(result.explanation.strip().splitlines(), MAX_FAILURE_LINES, _IS_CUT))
+    explanation = [line for line in result.explanation.strip().splitlines() if f"❌ {line.rstrip('.')}" not in lines]
+    details = "\n".join(cut_middle(explanation, MAX_FAILURE_LINES, _IS_CUT))
     if len(details) > MAX_FAILURE_CHARACTERS:
         details = f"{details[:MAX_FAILURE_CHARACTERS]}\n{_IS_CUT}"
     return "\n".join([*lines, f"Checked: {place}. {IS_DATA}", details])
