@@ -159,3 +159,5 @@ def test_a_wait_names_only_who_holds_the_lock_now(shop, data, tmp_path):
         assert find_wait(data, shop) == CheckProgress(state="behind_other")
         with take_turn_to_test(folder, shop, while_waiting=print):
             assert find_wait(data, shop) == CheckProgress(state="behind_local")
+        with take_turn_to_test(folder, shop, while_waiting=print, agent="ann", is_apart=True):
+            assert find_wait(data, shop) == CheckProgress(state="behind_agent", holder="ann")

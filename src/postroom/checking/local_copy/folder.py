@@ -27,8 +27,8 @@ def lock_local_folder(data: Path, clone: Path, *, while_waiting: OnProgress) -> 
     root = _choose_root(data, clone)
     folder = _folder_of(root, clone)
     folder.mkdir(0o700, exist_ok=True)
-    repository = _lock_of(root, clone)
-    with take_turn([folder], while_waiting=lambda: while_waiting(_read_note(repository))):
+    locks = [_own_lock_of(folder), _lock_of(root, clone)]
+    with take_turn([folder], while_waiting=lambda: while_waiting(_read_note(*locks))):
         try:
             yield folder
         except OSError as error:
@@ -56,7 +56,7 @@ def take_turn_to_test(
         shared.mkdir(0o700, parents=True, exist_ok=True)
         with take_turn([shared], while_waiting=lambda: while_waiting(_read_note(shared))):
             pass  # the run on the starting commit may be about to allow a host
-        repository = locks / folder.name  # only for its note
+        repository = _own_lock_of(folder)
     slots = [locks / f"slot-{number}" for number in range(at_once)]
     for path in (repository, *slots):
         path.mkdir(0o700, parents=True, exist_ok=True)
@@ -89,13 +89,20 @@ def _lock_of(root: Path, clone: Path) -> Path:
     return root / _LOCKS / digest(repository_name(clone))[:16]
 
 
-def _read_note(lock: Path) -> CheckProgress:
-    with suppress(FileNotFoundError, ValueError):  # the note may not exist yet, or be half written
-        try:
-            with locked(lock / _NOTE, timeout_s=-1, shared=True):
-                pass
-        except LockBusy:
-            return CheckProgress(**json.loads((lock / _NOTE).read_text()))
+def _own_lock_of(folder: Path) -> Path:
+    """A check that need not take turns with the others of its repository leaves its note here."""
+    return folder.parent / _LOCKS / folder.name
+
+
+def _read_note(*locks: Path) -> CheckProgress:
+    """Return the note in the first of these locks that has a holder."""
+    for lock in locks:
+        with suppress(FileNotFoundError, ValueError):  # the note may not exist yet, or be half written
+            try:
+                with locked(lock / _NOTE, timeout_s=-1, shared=True):
+                    pass
+            except LockBusy:
+                return CheckProgress(**json.loads((lock / _NOTE).read_text()))
     return CheckProgress(state="behind_other")
 
 
