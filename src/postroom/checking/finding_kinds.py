@@ -104,7 +104,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "no_test_seen": ("note", "No test was seen in {check}, so only its exit code counts"),
     "rest_unobserved": (
         "note",
-        "The failures on {base} do not excuse {check}: something else fails too, or later steps may not have run",
+        "Besides the old failures of {check} on {base}, something else fails too, or later steps may not have run",
     ),
     "later_linters_unobserved": (
         "warning",
@@ -113,7 +113,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     ),
     "linter_unclear": (
         "failure",
-        "{check} objects to {paths} on {base} too, but its output does not tell old mistakes from new ones. "
+        "{check} reports problems in {paths} on {base} too, but its output does not tell old mistakes from new ones. "
         "Fix all of them in the files that this change edits",
     ),
     "linter_cut": ("note", "{check} counts more findings than it lists. To have them compared, let it list all"),
@@ -147,7 +147,7 @@ WORDS: dict[Kind, tuple[Level, str]] = {
     "old_tests_unobserved": ("warning", "It is not known whether the previous version of {paths} passes: {reason}"),
     "requirement": ("note", "{why}"),
     "lost_work": ("warning", "{why}"),
-    "unplanned_changes": ("warning", "No step of the plan has made some changes since {base}: {paths}"),
+    "unplanned_changes": ("warning", "Some changes since {base} come from no step of the plan: {paths}"),
     "deleted_tests": ("warning", "Deletes {paths}"),
     "removed_lines": ("warning", "Removes or changes {number} {lines} of existing tests ({paths})"),
     "lost_expectations": ("warning", "An expectation is gone from {tests}: {reason}"),

@@ -84,7 +84,7 @@ class _StartCommand(Command):
     help="Let the sandbox reach this host, this service of your machine, or this file or folder.",
 )
 @click.option(
-    "--no-sandbox/--sandbox", default=None, help="Run the checks and --prepare with all your rights, or no longer."
+    "--no-sandbox/--sandbox", default=None, help="Run the checks and --prepare with all your rights, or sandboxed."
 )
 @click.option("--detach", is_flag=True, help="Do not show the team's window.")
 @click.option(

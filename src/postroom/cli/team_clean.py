@@ -107,14 +107,17 @@ def _print(
     for heading, leftovers in sections.items():
         if leftovers:
             lines += [heading, *_describe(leftovers)]
-    for heading, waiting in {"Not begun or read, and ends with the team:": to_cancel, "Cancelled:": cancelled}.items():
+    for heading, waiting in {
+        "Todos and messages that still wait, and would be cancelled:": to_cancel,
+        "Cancelled:": cancelled,
+    }.items():
         if waiting:
             lines += [heading, *map(_describe_waiting, waiting)]
     if not (removable or report.removed or report.failed or to_cancel or cancelled):
         lines.append("There is nothing to remove.")
     if report.databases:
         names = ", ".join(report.databases)
-        lines.append(f"The databases that --prepare has made are not dropped. For them, {{name}} was {names}.")
+        lines.append(f"Postroom does not drop the databases that --prepare has made with {{name}} = {names}.")
     data = asdict(report) | {"removable": [asdict(leftover) for leftover in removable]}
     data |= {"to_cancel": list(map(asdict, to_cancel)), "cancelled": list(map(asdict, cancelled))}
     output.answer(data, "\n".join(map(printable, lines)))

@@ -112,6 +112,8 @@ class Work(Record):
     warnings: list[str]
     check: str | None
     """The agent's check command, if it has one."""
+    is_sandboxed: bool | None
+    """Whether the check runs in [the sandbox](../terminal/sandbox.md). None if that was not recorded."""
     directory: str | None
     clone: str | None
     """The main folder of the clone, if `directory` is one of its worktrees."""

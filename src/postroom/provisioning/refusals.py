@@ -57,8 +57,8 @@ def describe_services(
         )
     if _NOWHERE.search(output):
         sentences.append(
-            "The tests have used the address of a database that Postroom cannot copy, so it leads nowhere. "
-            "The launch has named the --allow that shares that database"
+            "The tests need a database that Postroom cannot copy, so they cannot reach it. "
+            "To share it, start again with the --allow option that the launch has printed"
         )
     hosts, _ = browser_hosts.set_apart(sorted(sandbox.contacts.all_refused))
     if hosts:
@@ -75,7 +75,7 @@ def describe_services(
 def describe_network(sandbox: "LocalSandbox") -> list[str]:
     if not sandbox.contacts.has_left_network:
         return []
-    remedy = "If they need a host, start again with --allow HOST. Without a proxy, they reach only --allow HOST:PORT"
+    remedy = "If they need a host, start again with --allow HOST. If they ignore proxies, use --allow HOST:PORT"
     return [f"The tests have tried to leave the sandbox's private network. {remedy}"]
 
 

@@ -16,7 +16,7 @@ from postroom.provisioning.settings import OPTION, SHELL, Setting, list_settings
 from postroom.provisioning.templates import PLACEHOLDER, Templates
 from postroom.sandbox.allowances import Allowances, option_to_allow
 
-CANNOT_SEE = "Note: --prepare is kept from the databases in .env files and variables. Postroom sees no other address."
+CANNOT_SEE = "Note: Postroom protects your databases from --prepare only if .env files or variables name them."
 _OWN_PORT = re.compile(r"((API|APP|BACKEND|DEV|FLASK_RUN|FRONTEND|HTTP|SERVER|UVICORN|VITE|WEB)_)*PORT")
 _DATABASE_VARIABLE = re.compile(r"(\w+_|PG)?(DATABASE|DB)(_?NAME|_URL|_URI|_DSN|_PATH|_FILE)?")
 _NO_DATABASE = re.compile(r"\d*|(?i:true|false|yes|no|on|off)|.*:memory:.*")

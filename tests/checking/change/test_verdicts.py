@@ -172,7 +172,7 @@ def test_an_old_failure_with_another_cause_is_not_excused(shop):
 
 
 def test_a_traceback_is_shown_once_and_later_output_is_kept(shop):
-    sh(shop, add_test("test_rate", "assert cart.total < 3, 'the total is too high'") + "git commit -qam rate")
+    sh(shop, add_test("test_rate", 'assert cart.total < 3, "the total is too high"') + "git commit -qam rate")
     checks = checks_with(f"{PYTEST}; echo 'cart.py is badly formatted'; exit 1")
     report = check_change(shop, "echo 'total = 3' > cart.py", checks=checks)
     messages, _, tail = report.explanation.partition("The end of the output:")

@@ -237,5 +237,5 @@ def test_a_job_that_edits_tests_loses_to_one_that_does_not(check_change, install
 
 def test_a_step_that_cannot_run_does_not_cost_the_whole_suite_of_the_base(check_change):
     result = check_change(BASE | workflow("python -m unittest", "python -m nox -s integration"), FIX)
-    assert "It is left out" in " ".join(result.stderr.split())
+    assert "That check is left out" in " ".join(result.stderr.split())
     assert "check tests on the base" not in list_checks(result)

@@ -136,7 +136,7 @@ def test_an_environment_outside_the_clone_runs_the_copy_and_is_not_written(tmp_p
     assert digest_of(environment) == before
 
     result = local("--check", f"echo $PWD/src > {environment}/{PACKAGES}/cart.pth", folder=clone, **active)
-    assert "a check has installed the copy into your environment" in result.stderr
+    assert "a check has installed its copy of the project into your environment" in result.stderr
 
 
 def test_meson_python_is_pointed_at_the_build_folder_of_the_copy(tmp_path, clone, local):
@@ -342,7 +342,7 @@ def test_an_edit_during_the_check_does_not_reach_it(clone, local):
     edit = "echo new | tee data/file ../editor/data/file ../editor/src/cart.py"
     result = local("--check", f"! grep new data/file && {edit} && {UNITTEST}")
     assert PROOF in result.stdout
-    assert "missing in some runs: data/file" in result.stderr
+    assert "changed in your clone during the check: data/file" in result.stderr
 
 
 def test_what_is_not_copied_is_named_when_a_check_fails(clone, local, monkeypatch):

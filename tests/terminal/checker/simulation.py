@@ -557,7 +557,7 @@ class Simulation:
             assert earlier.ref in asked, f"it was never asked about {earlier.ref}"
             assert f"Work of {earlier.ref} by" in warnings
         if member.leftover:
-            named = [line for line in work["warnings"] if "has left without being done" in line]
+            named = [line for line in work["warnings"] if "from the unfinished todo" in line]
             assert (member.leftover in " ".join(named)) == (folder / member.leftover).exists()
         self.check_credit(step, files, work)
         if work["verdict"] != "incomplete":

@@ -118,7 +118,7 @@ def test_the_checks_of_an_agent_in_the_users_folder_get_a_copy_of_a_database_in_
 )
 def test_an_address_that_postroom_cannot_see_fails_with_that_cause(team, original, statement, name):
     failed = launch(team, "--prepare", execute(statement, name).replace("{name}", original.name))
-    assert f"Postroom keeps this command from the database {original.name}" in failed.stderr
+    assert f"Postroom does not let this command use the database {original.name}" in failed.stderr
     assert f"The sandbox has refused your database {original.name}" in failed.stderr
     assert original.is_intact()
 
@@ -148,7 +148,7 @@ def test_an_address_without_a_copy_leads_nowhere_until_it_is_allowed(team):
     settings = "CACHE_URL=redis://localhost:6379/2\n"
     (team.clone / ".env").write_text(settings)
     ann = team.start("ann", "--worktree")
-    assert "CACHE_URL in .env leads nowhere for the agents and their checks" in ann.greeting
+    assert "their checks cannot use the database of CACHE_URL in .env" in ann.greeting
     assert "--allow 6379" in ann.greeting
     assert "127.0.0.1:1/" in (ann.folder / ".env").read_text()
     ann.close()
@@ -162,7 +162,7 @@ def test_a_verdict_says_that_a_test_has_used_an_address_that_leads_nowhere(team)
     (team.clone / "test_cache.py").write_text(test)
     sh(team.clone, COMMIT)
     work = do_step(team.start("ann", "--worktree"), team.create("Add a tax"), feature("tax"))
-    assert any("so it leads nowhere" in warning for warning in work["warnings"])
+    assert any("a database that Postroom cannot copy" in warning for warning in work["warnings"])
 
 
 def test_a_database_in_use_is_dumped_or_else_empty(original, tmp_path, monkeypatch):
@@ -198,6 +198,6 @@ def test_another_plan_renews_a_members_database(team, original):
     add_column = execute("alter table orders add note text")
     do_step(ann, first, f"{add_column}; {feature('tax')}")
     do_step(ann, second, f"{execute('select note from orders')}; {feature('fee')}")
-    assert ann.claim(other)["warnings"] == ["This is another plan, so your database is a new one"]
+    assert ann.claim(other)["warnings"] == ["Your database was reset, since this step belongs to another plan"]
     ann.do(add_column)
     assert original.is_intact()

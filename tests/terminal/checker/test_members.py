@@ -75,7 +75,7 @@ def test_unfinished_work_is_kept_and_comes_back_with_its_step(team, script):
     ann.claim(tax)
     ann.do(script)
     status = ann.do("git status --short | cut -c4-")
-    assert f"holds {tax}, and works on one plan at a time" in ann.attempt(f"postroom todo claim {fee}").text
+    assert f"holds {tax} of another plan" in ann.attempt(f"postroom todo claim {fee}").text
     assert (team.show(fee)["state"], team.show(fee)["attempt"]) == ("pending", 0)
     ann.do(f"postroom todo release {tax}")
     ann.claim(tax)

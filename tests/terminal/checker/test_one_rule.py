@@ -134,7 +134,7 @@ def test_the_last_step_is_not_asked_about_an_earlier_steps_tests_and_says_what_i
     work = lead.complete(merge)
     assert work["verdict"] == "passed"
     assert "1 test passes" in work["summary"]
-    assert "only merges the work of drop by ann" in work["summary"]
+    assert "adds nothing to the work of drop by ann" in work["summary"]
     assert f"is gone or not run. The reason given: {REASON}" in "\n".join(work["warnings"])
 
 
@@ -144,7 +144,7 @@ def test_files_that_were_missing_at_the_claim_count_as_deleted(team):
     todo = team.create("Add notes")
     ann.claim(todo)
     ann.do(f"echo Notes > NOTES.md; {COMMIT}")
-    assert "gives a verdict without this change" in ann.is_sent_back(todo)
+    assert "this change keeps the check from giving a verdict" in ann.is_sent_back(todo)
 
 
 def test_a_bad_command_is_reported_at_the_start_and_todos_wait_until_it_works(team, tmp_path):

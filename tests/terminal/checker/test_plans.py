@@ -147,7 +147,7 @@ def test_what_a_failed_todo_has_left_is_named_by_the_next_claim_and_verdict(team
     ann.claim(failed)
     ann.do(f"echo half > half.txt; rm test_old.py; postroom todo fail {failed} Stuck --no-retry")
 
-    named = f"changes that {failed} has left without being done: half.txt, test_old.py"
+    named = f"changes from the unfinished todo {failed}: half.txt, test_old.py"
     [warning] = ann.claim(tax)["warnings"]
     assert named in warning
     if removes:

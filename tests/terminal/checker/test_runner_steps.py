@@ -150,7 +150,7 @@ def test_the_last_step_names_what_no_step_has_made(team, steps):
     ann.do(f"echo mine > notes; {COMMIT}")
     do_step(ann, tax, feature("tax"))
     finished(team, fee)
-    assert result_of(team, plan)["warnings"] == ["fee: No step of the plan has made some changes since main: notes"]
+    assert result_of(team, plan)["warnings"] == ["fee: Some changes since main come from no step of the plan: notes"]
 
 
 def test_a_lead_is_told_how_to_get_work_that_comes_after_a_strangers(team, data):

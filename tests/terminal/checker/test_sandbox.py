@@ -120,7 +120,7 @@ def test_the_hosts_of_the_users_commit_are_allowed_and_those_of_the_agents_are_n
         sh(team.clone, COMMIT)
         ann = team.start("ann", "--worktree")
         [notice] = ann.await_mail()
-        assert "Your tests contact 203.0.113.1, so the checks may too" in notice
+        assert "Your tests contact 203.0.113.1, so the sandbox allows that" in notice
         assert do_step(ann, team.create("Add a tax"), feature("tax"))["verdict"] == "passed"
 
         id = team.create("Upload")

@@ -59,7 +59,7 @@ def test_a_plan_ends_in_one_tested_branch(team):
     work = lead.complete(merge)
     assert work["verdict"] == "passed"
     assert work["summary"].startswith(f"{CHECK}: 3 tests pass; ")
-    assert work["summary"].count("the change only merges the work of tax by ann") == 1
+    assert work["summary"].count("this step adds nothing to the work of tax by ann") == 1
 
     assert work["branch"].startswith("plan-")
     assert f"Tested: {work['branch']} at {work['commit'][:7]} has the work" in team.run("plan", "show", plan)
@@ -206,7 +206,7 @@ def test_an_attempt_below_another_todos_work_stays_part_of_the_change(team):
     ann.claim(second)
     ann.do(feature("fee"))
     [warning] = ann.complete(second)["warnings"]
-    assert f"{first} has left without being done" in warning
+    assert f"from the unfinished todo {first}" in warning
     ann.claim(first)
     [warning] = ann.insist(first)["warnings"]
     assert "test_total passed on the starting commit, and is now skipped" in warning

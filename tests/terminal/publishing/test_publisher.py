@@ -192,7 +192,7 @@ def test_a_result_that_is_not_tested_is_only_ever_a_draft(clone, hosted):
     clone.publish()
     assert hosted.pulls()[0].title == "Add gift cards"
     clone.step("d")
-    with pytest.raises(Conflict, match="is no draft"):
+    with pytest.raises(Conflict, match="is not a draft"):
         clone.publish(obstacle="Not tested.", draft=True)
     assert hosted.branches()[BRANCH] == tested
 

@@ -168,12 +168,13 @@ class LocalCopy:
         warnings = sorted(self._databases.warnings)
         if files := find_redirected_installs(self._variables, self.workspace.area.root):
             warnings.append(
-                f"a check has installed the copy into your environment ({some_of(list(map(str, files)))}). To repair "
-                f"that, run `pip install -e .` or your usual install command in {self.installed.origin}"
+                "a check has installed its copy of the project into your environment "
+                f"({some_of(list(map(str, files)))}). "
+                f"To repair that, run `pip install -e .` or your usual install command in {self.installed.origin}"
             )
         if self.workspace.changed_meanwhile:
             paths = some_of(sorted(self.workspace.changed_meanwhile))
-            warnings.append(f"changed in your clone during the check, and missing in some runs: {paths}")
+            warnings.append(f"some runs lacked these files, which changed in your clone during the check: {paths}")
         self._remove_settings_files()  # the copy may lie here for long
         self.workspace.close()
         return warnings

@@ -85,7 +85,7 @@ def _sort_out_failures(
         cause = as_sentence(f"{problem.reason}: {find_error(problem.messages or problem.output)}")
         is_extra = bool(tests) and commands[name] not in tests and not result.report
         if is_extra and result.step in ("prepare", "check") and len(checked.verification.results) > 1:
-            dialog.say(f"{cause} It is left out.")
+            dialog.say(f"{cause} That check is left out.")
             checked = failures.without_check(checked, name)
         else:
             dialog.say(" ".join(filter(None, [cause, problem.remedy, describe_missing(problem, packages=[])])))

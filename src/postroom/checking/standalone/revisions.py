@@ -82,7 +82,7 @@ def _working_tree(git: Repository, base: Base, private: Sequence[str], dialog: D
     name = branch.removeprefix("refs/heads/") or "HEAD"
     work = commit_work(git, head=head, base=base.commit, private=private)
     if work.untracked:
-        dialog.say(f"Untracked, and checked too: {some_of([*work.untracked])}")
+        dialog.say(f"These untracked files are checked too: {some_of([*work.untracked])}")
     if work.left_out:
         dialog.warn(f"not committed, and left out of the change: {some_of([*work.left_out])}")
     if work.commit != head:

@@ -130,7 +130,7 @@ def _choose_verdict(step: Step, result: StepResult) -> tuple[Verdict, str]:
     if result.outcome is Outcome.FAILED:
         return "failed", "; ".join(list_failures(result.findings))
     if result.cause is Cause.CHANGE:
-        return "failed", f"the check gives a verdict without this change, and none with it: {result.obstacle}"
+        return "failed", f"this change keeps the check from giving a verdict: {result.obstacle}"
     if result.outcome is Outcome.NO_VERDICT:
         return "unchecked", result.obstacle
 
@@ -143,8 +143,8 @@ def _choose_verdict(step: Step, result: StepResult) -> tuple[Verdict, str]:
     if step.has_own_work:
         return verdict, summary
     if step.earlier and (names := step.earlier.describe_steps(step.merged)):
-        return verdict, f"{summary}; the change only merges the work of {some_of(names)}"
-    return "unchanged", f"all of its files are earlier work; {summary}"
+        return verdict, f"{summary}; this step adds nothing to the work of {some_of(names)}"
+    return "unchanged", f"the todo has made no change of its own; {summary}"
 
 
 def _send_back_once(work: Work, result: StepResult, losses: Sequence[Loss], completion: Completion) -> Judgement | None:

@@ -46,7 +46,7 @@ def plan_databases(settings: Sequence[Setting], templates: Templates, allowances
             values = address.nowhere | values
             entry = host.port if host.is_loopback else host
             plan.warnings.append(
-                f"{address.setting.title} leads nowhere for the agents and their checks, since {obstacle}. "
+                f"the agents and their checks cannot use the database of {address.setting.title}, since {obstacle}. "
                 f"To let them use and change it: {option_to_allow([entry])}"
             )
         else:

@@ -120,7 +120,7 @@ class Relay:
         shown = re.sub(r"[^\w-]", "?", name)  # it becomes part of a statement
         self._databases.refused.add(shown)
         return (
-            f"Postroom keeps this command from the database {shown}, which is not its own. "
+            f"Postroom does not let this command use the database {shown}. "
             "Take the address from the environment or a .env file, where it names a copy"
         )
 

@@ -36,7 +36,7 @@ _NOT_READY = (
 FIX_AND_REPEAT = "the todo is still yours: when this is resolved, complete it again"
 _CHOICE = "Answer to give the todo back to an agent, or complete it by hand: postroom todo accept {id}"
 _UNAPPROVED = "its author is not trusted, and nobody has approved it"
-_ONLY_COMMITS = "No check has seen this work, so files that were not committed are not handed over"
+_ONLY_COMMITS = "This work was not checked, so only its committed files are handed over"
 _PROPOSED = (
     "{work.agent} has called complete before, on {work.revision} in {work.directory}, with the result {result}. "
     "That has not finished the todo, so call complete again when the work is ready"

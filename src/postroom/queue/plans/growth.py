@@ -195,7 +195,7 @@ def _start_from_result(plan: _OpenPlan, drafts: Sequence[Draft]) -> None:
     for draft in drafts:
         if own.isdisjoint(draft.todo.after) and plan.earlier_result:
             if draft.todo.follows:
-                raise Invalid("a step of a plan with a result cannot have follows", field="follows")
+                raise Invalid("`follows` cannot be used in a plan that already has a result", field="follows")
             after = tuple(dict.fromkeys([*draft.todo.after, *plan.earlier_result]))
             wait_for = draft.todo.wait_for if draft.todo.after else "done"
             draft.todo = draft.todo.model_copy(update={"after": after, "wait_for": wait_for})
@@ -215,7 +215,7 @@ def _list_before(last: PlanStep, added: Sequence[Draft], ends: Sequence[Draft]) 
             earlier.append(draft.id)
         elif draft.todo.plan:
             problem = f"a cycle: the plan's last step {last.id} would wait for {draft.todo.title!r}, which is after it"
-            raise Invalid(problem, field="after", hint="leave the last step out of after")
+            raise Invalid(problem, field="after", hint="leave the last step out of `after`")
     return earlier
 
 

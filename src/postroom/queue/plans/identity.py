@@ -54,7 +54,7 @@ async def identify(store: PlanStore, token: str, new: NewPlan, named: Mapping[st
         return None
     if match.problem:
         todos = some_of(match.to_cancel, limit=MAX_NAMED)
-        update = "change it likewise with `postroom todo update`, or " if match.can_update else ""
+        update = "make the same change with `postroom todo update`, or " if match.can_update else ""
         hint = f"{update}cancel {todos}; for a separate plan, {separate}"
         raise Conflict(f"this is the stored plan {match.id}, but {match.problem}", hint=hint)
     if new.reuse and await _is_cancelled(store, match):

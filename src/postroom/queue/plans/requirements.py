@@ -20,7 +20,9 @@ def add_requirements(
 ) -> None:
     """Add to the requirements of a plan in these queues, whose agents will read them."""
     if items and not all(map(caller.may_vouch, queues)):
-        raise Forbidden("you may not give instructions to all queues of this plan", field="requirements")
+        raise Forbidden(
+            "a run may add requirements only if its `delegate_to` has all queues of the plan", field="requirements"
+        )
     requirements.include(items)
 
 

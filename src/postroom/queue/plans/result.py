@@ -120,7 +120,7 @@ def _judge(
         text = f"the tip of {work.branch} does not have the files that have passed"
         if work.is_uncommitted:
             text += f", which {work.agent} has left uncommitted in {work.directory}"
-        return replace(result, text=f"Not tested{place}: {text}. Those are the commit {commit[:12]}: {command}")
+        return replace(result, text=f"Not tested{place}: {text}. They are in {commit[:12]}. To compare: {command}")
     merged = [id for id in works if steps[id].is_merged and id not in last]
     observed = [other for id, other in works.items() if id not in merged and not _is_untouched(other)]
     is_exact = not any(other.lasting_warnings for other in works.values())

@@ -71,10 +71,10 @@ async def create_for(
     }
     changes_only_plan = plan and steps == [] and (requirements or withdraws) and not (payload or assignee)
     if withdraws and not (plan and (steps or changes_only_plan)):
-        raise Invalid("give the plan too, and steps, which may be empty", field="withdraws")
+        raise Invalid("withdrawing a requirement needs `plan` and `steps`, which may be empty", field="withdraws")
     if not (steps or changes_only_plan):
         if notify:
-            raise Invalid("only a plan sends a message; give it steps", field="notify")
+            raise Invalid("only a plan can notify you, so give `steps` too", field="notify")
         own = {"title": title, "plan": plan, "idempotency_key": idempotency_key, "requirements": requirements or ()}
         new = NewTodo.model_validate(shared | own)
         return answer((await scope.create(plans.todos, caller, [new]))[0], known=GIVEN)

@@ -143,7 +143,7 @@ def _attach(queues: Sequence[str], channels: Sequence[str], connection: Connecti
 def _describe_delivery(program: str, connection: Connection, *, bypasses: bool) -> str:
     """Say when an agent without a pane gets its messages, and what would wake it."""
     if not uses_local_daemon():
-        return "when it reads its inbox. Only a daemon on this machine can wake it, without POSTROOM_URL."
+        return "when it reads its inbox. To have it woken, unset POSTROOM_URL and use a daemon on this machine."
     if connection is not Connection.PLUGIN:
         return "when it reads its inbox. To have it woken, start it in tmux."
     if program == "codex":

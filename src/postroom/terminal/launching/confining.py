@@ -41,7 +41,7 @@ def plan_launch(
     elif has_worktree:
         refuse_ways_back(clone, settings, allowances)
     if options.prepare and databases.databases and not (is_sandboxed or has_worktree):
-        problem = "without the sandbox, --prepare must first be seen to use a copy of your database"
+        problem = "without the sandbox, --prepare needs a worktree, to test that it uses a copy of your database"
         raise Invalid(problem, hint="add --name NAME --worktree")
 
     warnings = list(databases.warnings)

@@ -215,7 +215,7 @@ class Workplace:
 
 def _describe_rights(launch: Launch) -> str:
     if not launch.confinement.is_sandboxed:
-        return "which runs its code with your rights, unasked"
+        return "which runs the agent's code with your rights, without asking"
     record = CommandRecord(
         Path(launch.sandbox.data), Path(launch.root), subfolder=launch.subfolder, command=launch.command
     )

@@ -45,7 +45,7 @@ def find_destination(git: Repository, start: PlanStart | None, sources: Sources)
         if own.url == location.url and (not token or asyncio.run(PullRequests(with_fork, token).has_fork())):
             location = with_fork
         else:
-            notes.append(f"{own.repository} is no fork of {location.repository}, so it gets the pull request itself.")
+            notes.append(f"{own.repository} is not a fork of {location.repository}, so it gets the pull request.")
             home = push
             location = own
             token = find_token(own, sources)

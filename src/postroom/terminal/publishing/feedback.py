@@ -112,7 +112,7 @@ class FeedbackReader:
         if is_praise or is_command or is_muted or remark.is_linkback:
             return
         if not await trusts(author):
-            feedback.notes.append(f"A comment of {author or 'a deleted account'} is left out, who has no write access.")
+            feedback.notes.append(f"A comment is ignored, since {author or 'a deleted account'} has no write access.")
             return
         remark = await without_hidden(remark, trusts)
         if not (remark.text or remark.line_comments):
@@ -135,7 +135,9 @@ class FeedbackReader:
             if not check.ran:
                 feedback.notes.append(f"The check {check.name} did not run: {check.description or check.url}")
             elif check.name in red_on_base:
-                feedback.notes.append(f"The check {check.name} fails on {pull.base} too, so it is not repaired.")
+                feedback.notes.append(
+                    f"The check {check.name} fails on {pull.base} too, so no agent is asked to fix it."
+                )
             else:
                 failures.append(check)
         if failures:

@@ -87,7 +87,7 @@ class Follower:
             rest = (
                 ""
                 if is_published
-                else f" It lacks the plan's newer work. For a new one: postroom plan publish {self._id}"
+                else f" It lacks the plan's newer work. For a new pull request: postroom plan publish {self._id}"
             )
             return f"{pull.url} was {pull.state}.{rest}"
         if plan["state"] != "done":
@@ -140,14 +140,14 @@ class Follower:
         topics = some_of(list(dict.fromkeys(feedback.topics)))
         remedy = f'Comment on the pull request, or run: postroom plan revise {self._id} "TEXT"'
         if limit := revising.find_limit(plan, feedback):
-            self._say_once(f"Postroom has stopped after {limit}, and leaves {topics}. {remedy}")
+            self._say_once(f"Postroom has stopped after {limit}, and has not handled {topics}. {remedy}")
         elif feedback.keys:
             revising.add_revision(plan, feedback, is_asked=False)
             self._options.say(f"A revision takes up {topics}.")
         elif must_change or feedback.merges:
             self._say_once(f"The last revision has not merged {some_of(list(feedback.merges))}. {remedy}")
         else:
-            self._say_once(f"Following {plan['pull_request']['url']}. Ctrl-C ends that, and the same command goes on.")
+            self._say_once(f"Following {plan['pull_request']['url']}. Ctrl-C stops; repeat the command to resume.")
 
     def _say_once(self, text: str) -> None:
         if text not in self._said:

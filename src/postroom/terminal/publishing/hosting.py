@@ -99,7 +99,7 @@ class PullRequests:
                 if await forge.was_always_draft(pull) and not await forge.merges_by_itself(number):
                     await forge.mark_ready(pull)
                 else:
-                    notes.append("It stays a draft, since somebody has made it one, or has set it to be merged.")
+                    notes.append("It stays a draft, since somebody has made it a draft, or has turned on auto-merge.")
         return notes
 
 

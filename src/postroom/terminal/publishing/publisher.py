@@ -150,7 +150,7 @@ class _Publisher:
             raise Conflict(f"{pull.url} was closed without a merge", hint="reopen it there, and repeat this command")
         if pull and plan.obstacle and not pull.draft:
             hint = "turn it into a draft there, and repeat this command"
-            raise Conflict(f"{pull.url} is no draft, so it gets no commit that is not tested", hint=hint)
+            raise Conflict(f"{pull.url} is not a draft, so an untested commit is not pushed to it", hint=hint)
         base_tip = self._home.fetch_tip(base)
         if self._has_files(base, base_tip):
             return publication

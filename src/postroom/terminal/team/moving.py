@@ -31,13 +31,13 @@ def follow_move(checkout: Repository) -> None:
         if not (team and team.moved_from):
             return
         if team.is_running():
-            raise Conflict(f"the team still runs as if it were in {team.moved_from}", hint="postroom team stop")
+            raise Conflict(f"the clone has moved from {team.moved_from} while its team runs", hint="postroom team stop")
         say(f"The clone has moved from {team.moved_from}. Updating the paths in its team's worktrees and plans…")
         try:
             _follow(team, clone)
         except (GitError, LockBusy) as error:
             hint = "move the worktree that git names away, and repeat this command"
-            raise Conflict(f"the team cannot follow its clone: {error}", hint=hint) from None
+            raise Conflict(f"the clone has moved, and the team's paths cannot be updated: {error}", hint=hint) from None
         team.moved_from = ""
         team.save()
 

@@ -119,7 +119,7 @@ def _copy_databases(databases: CheckDatabases) -> bool:
         try:
             way = provide_copy(databases.ledger, database, name) if database.source else ""
         except OSError as error:
-            warn(f"your database {database.source} could not be copied, so its address leads nowhere: {error}.")
+            warn(f"your database {database.source} could not be copied, so the agent has no database: {error}.")
             continue
         if way:
             say(f"In place of your database {database.source}, the agent has {name}, {way}.")
@@ -147,4 +147,5 @@ def _require_use(databases: CheckDatabases, before: dict[Server, Counter[int]]) 
                     return
         time.sleep(POLL_S)
     hint = "let it take the address from the environment or from .env, and not from a file such as alembic.ini"
-    raise Unavailable(f"--prepare has not used {some_of(list(names))}, so it may have used your database", hint=hint)
+    problem = f"--prepare has not used the copy {some_of(list(names))}, so it may have used your database"
+    raise Unavailable(problem, hint=hint)

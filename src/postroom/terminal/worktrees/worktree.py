@@ -120,7 +120,7 @@ def _add_worktree(clone: Repository, name: str, worktree: Repository) -> None:
     folder = str(worktree.folder)
     if os.path.lexists(folder):
         hint = "move it away, and repeat this command"
-        raise Conflict(f"{folder} exists, and is no worktree of {clone.main_folder}", hint=hint)
+        raise Conflict(f"{folder} exists, and is not a worktree of {clone.main_folder}", hint=hint)
     has_branch = bool(clone.resolve(f"refs/heads/{branch}"))
     arguments = [folder, branch] if has_branch else ["-b", branch, folder, "HEAD"]
     try:

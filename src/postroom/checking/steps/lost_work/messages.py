@@ -25,8 +25,8 @@ def ask_to_restore(losses: Sequence[Loss]) -> str:
     if rest := losses[MAX_SHOWN:]:
         lines.append(f"❌ Likewise, {summarize_losses(rest)}.")
     lines.append(
-        "A merge that keeps only one side of a conflict does this, and so do a revert and a checkout of old files. "
-        "Put that work back, beside the rest."
+        "The usual causes are a merge that kept one side of a conflict, a revert, or a checkout of old files. "
+        "Put that work back, and keep the other changes."
     )
     lines.append("If you had to drop or change it, complete the todo again, and say why in the result.")
     return "\n".join(lines)

@@ -82,7 +82,7 @@ def _warn_of_leftovers(git: Repository, leftovers: Collection[Leftover], commit:
             kept = list_kept_files(git, commit, old=leftover.base, new=leftover.commit)
             paths.setdefault(leftover.todo_id, set()).update(kept)
     return [
-        f"The files have changes that {todo_id} has left without being done: {some_of(sorted(kept))}"
+        f"The files have changes from the unfinished todo {todo_id}: {some_of(sorted(kept))}"
         for todo_id, kept in paths.items()
         if kept
     ]

@@ -56,7 +56,7 @@ class PlanWorktree:
         if own:
             self._uncommit(own)
             git("update-ref", "-d", self._name_kept(self._request.todo_id))
-            warnings.append("Your folder has your earlier work on this step again")
+            warnings.append("Your earlier work on this step is back in your folder")
         return warnings
 
     def merge(self) -> str:

@@ -91,7 +91,7 @@ class CompletionHandler:
             folder = self._find_folder(request.directory)
             worktree = self._membership.find_worktree(request, folder)
             if worktree and (conflict := worktree.conclude_merge()):
-                work = replace(work, verdict="incomplete", summary="a further merge has conflicts")
+                work = replace(work, verdict="incomplete", summary="merging the next earlier step has left conflicts")
                 topic = f"conflict:{folder.git.resolve('MERGE_HEAD')}"
                 return _as_json(Judgement(work, is_refused=True, text=f"{conflict}.", topics=[topic]))
             self.submissions[request.id] = self._submit(request, folder, is_moved=bool(worktree))

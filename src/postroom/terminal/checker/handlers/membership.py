@@ -64,7 +64,7 @@ class Membership:
         """Moving the worktree would take the files from the work that the agent has begun."""
         others = [id for id, plan_id in request.held.items() if plan_id != request.plan_id]
         if others and self.find_worktree(request, folder):
-            return f"{request.agent} holds {others[0]}, and works on one plan at a time"
+            return f"{request.agent} holds {others[0]} of another plan, and can work on only one plan at a time"
         return ""
 
     def enter(self, request: CheckRequest, folder: AgentFolder, claims: Sequence[Claim]) -> Arrival | None:
@@ -124,7 +124,7 @@ class Membership:
         except (OSError, Invalid, Unavailable) as error:
             remedy = f" To try again: {launch.own_prepare}" if launch.own_prepare else ""
             return [f"Your database could not be renewed for this plan: {error}.{remedy}"]
-        return ["This is another plan, so your database is a new one"]
+        return ["Your database was reset, since this step belongs to another plan"]
 
 
 def _warn_of_changes(git: Repository, before: str) -> list[str]:
@@ -132,7 +132,7 @@ def _warn_of_changes(git: Repository, before: str) -> list[str]:
     head = git.resolve("HEAD")
     warnings = []
     if head != before and (installs := describe_installs(git, before, head)):
-        warnings.append(f"Your folder has moved, and {installs}")
+        warnings.append(f"Your folder is now at another commit, and {installs}")
     if head != before and Listings(git).changes_submodule(before, head):
-        warnings.append("Your folder has moved, and a submodule has changed. Run `git submodule update`")
+        warnings.append("Your folder is now at another commit, and a submodule has changed. Run `git submodule update`")
     return warnings

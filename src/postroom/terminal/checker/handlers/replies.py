@@ -16,8 +16,8 @@ _IS_CUT = "[…] Run the command yourself for its whole output."
 _NO_TRY = "This does not count toward your three tries."
 _ADVICE = {
     Cause.SHARED_STATE: (
-        f"{_NO_TRY} If you have changed that state, as with a migration or a server that still runs, undo that. "
-        "Otherwise leave the code as it is, and ask your user to repair the state."
+        f"{_NO_TRY} If you have run a migration or left a server running, undo that. "
+        "Otherwise leave the code as it is, and ask your user to repair the tests' database or service."
     ),
     Cause.OTHER_CODE: (
         f"{_NO_TRY} Run any command that is named above. If the tests have reached a server of yours, stop it. "
@@ -33,8 +33,11 @@ def send_back_for_merge(submission: Submission, completion: Completion) -> Judge
         return None
     lines = [f"No test has run, since {summarize_losses(unmerged)}. To merge that:", f"    {submission.merge_command}"]
     if submission.patch_command:
-        lines += ["If your sandbox keeps git from writing, run this instead:", f"    {submission.patch_command}"]
-    lines.append("If you have left it out on purpose, say why in the result. The todo is then marked.")
+        lines += [
+            "If your sandbox does not let git write to .git, run this instead:",
+            f"    {submission.patch_command}",
+        ]
+    lines.append("If you have left it out on purpose, complete the todo again, and say why in the result.")
     work = replace(completion.work, verdict="incomplete", summary=summarize_losses(unmerged))
     return Judgement(work, is_refused=True, text="\n".join(lines), topics=[loss.topic for loss in unmerged])
 
@@ -64,7 +67,7 @@ def describe_failure(result: Result, place: str) -> str:
     if result.outcome is Outcome.FAILED:
         lines = [f"❌ {line}" for line in list_failures(result.findings)]
     elif result.cause is Cause.CHANGE:
-        lines = [f"❌ the check gives a verdict without this change, and none with it: {result.obstacle}"]
+        lines = [f"❌ this change keeps the check from giving a verdict: {result.obstacle}"]
         lines += [f"❌ {finding.describe()}" for finding in result.findings if finding.kind in LOST_TESTS]
     else:
         lines = [f"There is no verdict: {result.obstacle}."]

@@ -70,7 +70,10 @@ class StartCheck:
         if result.outcome is not Outcome.NO_VERDICT or result.lacks_tests:
             sentences = list(result.refusals)
             if result.learned_hosts:
-                sentences.insert(0, f"Your tests contact {', '.join(result.learned_hosts)}, so the checks may too")
+                sentences.insert(
+                    0,
+                    f"Your tests contact {', '.join(result.learned_hosts)}, so the sandbox allows that in later checks",
+                )
             notice = ". ".join(sentences)
             self._connection.record_problem(None, notice=notice or None)
             if notice:

@@ -121,7 +121,7 @@ class _Removal:
             self._remove_worktree(self._places[leftover.agent])
         elif leftover.kind == "branch":
             if git.resolve(f"refs/heads/{leftover.name}") != leftover.commit:
-                raise GitError("it has just been moved")
+                raise GitError("the branch has changed in the meantime")
             git("branch", "--delete", "--force", "--", leftover.name)  # refuses one that is checked out
         elif leftover.kind == "ref":
             git("update-ref", "-d", leftover.name, leftover.commit)
