@@ -139,7 +139,7 @@ async def test_a_fork_needs_the_workflow_scope_whatever_the_agent_changes(github
     github.server.scopes = "repo"
     location = Location(kind="github", url=github.url, repository=github.name, fork=github.fork().name)
     async with GitHub(location, github.tokens["bot"]) as forge:
-        assert "that the fork lacks" in (await forge.access()).warnings[0]
+        assert "behind its parent's" in (await forge.access()).warnings[0]
 
 
 @pytest.mark.parametrize("kind", ["github", "gitlab"])

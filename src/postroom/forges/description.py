@@ -36,7 +36,8 @@ class Ending:
     def below(self, words: str) -> str:
         """Return the text that follows the agent's `words`."""
         if self.remaining:
-            return f"{self._part_notice()} Left for after its merge:\n\n{quote(clip(self.remaining, MAX_REMAINING))}"
+            remaining = quote(clip(self.remaining, MAX_REMAINING))
+            return f"{self._part_notice()} Still to do after this is merged:\n\n{remaining}"
         if not self.issue:
             return self.link
         closes_already = re.search(rf"(?im)^[-* ]*{_CLOSES}{re.escape(self.issue)}\b", _CODE.sub("", words))

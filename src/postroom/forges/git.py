@@ -11,7 +11,11 @@ WORKFLOW_SCOPE = "workflow permission. For the token of gh, run: gh auth refresh
 _FAILURES: list[tuple[str, type[ForgeError], str]] = [
     (r"Push cannot contain secrets", Rejected, "Remove the secret from the local branch's history, and retry."),
     (r"non-fast-forward|fetch first|stale info", Rejected, "The branch has new commits. Merge them, then push again."),
-    (r"refusing to allow .* workflow", Denied, f"Workflow files that are new there need the token's {WORKFLOW_SCOPE}"),
+    (
+        r"refusing to allow .* workflow",
+        Denied,
+        f"Pushing a new or changed workflow file needs the token's {WORKFLOW_SCOPE}",
+    ),
     (r"cannot lock ref.*(but expected|File exists)|Internal Server Error|error in commit_refs", Temporary, ""),
     (r"GitLab: Internal API (unreachable|error \(5)", Temporary, ""),
     (r"added to a merge queue", Temporary, "The branch is locked until the pull request leaves the queue."),

@@ -30,7 +30,7 @@ _HARMLESS_RULES = {"creation", "deletion", "non_fast_forward", "branch_name_patt
 """The rules of a ruleset that do not restrict new commits on an existing branch."""
 NO_WORKFLOWS = f"A change to .github/workflows cannot be pushed without the token's {WORKFLOW_SCOPE}"
 STALE_FORK = (
-    "Whenever the parent has a version of a workflow that the fork lacks, nothing can be pushed without the token's "
+    "While the fork's workflow files are behind its parent's, nothing can be pushed without the token's "
     + WORKFLOW_SCOPE
 )
 FINE_GRAINED = (

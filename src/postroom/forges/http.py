@@ -229,7 +229,7 @@ class Http:
             source, url = url, _join(url, response.headers.get("location", ""), response)
             if _origin(source) != _origin(first) or url.scheme not in ("https", first.scheme):
                 break
-        raise BadResponse("the download was redirected too far")
+        raise BadResponse("the download was redirected too often, or to an address that is not allowed")
 
     def _url(self, path: str, query: Query | None) -> httpx2.URL:
         if path.startswith(("http://", "https://")):

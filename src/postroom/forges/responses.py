@@ -73,7 +73,9 @@ class Response:
         if status == 403:
             needed = self.headers.get("x-accepted-github-permissions", "")
             message += f" (it needs {plain(needed)[:200]})" if needed else ""
-            return errors.Denied(message, hint=f"The account needs write access, the token {scopes}.", status=status)
+            return errors.Denied(
+                message, hint=f"The account needs write access, and the token needs {scopes}.", status=status
+            )
         if status in (404, 410):
             hint = "Check that the repository and the item still exist, and that the token can see them."
             return errors.Missing(message, hint=hint, status=status)

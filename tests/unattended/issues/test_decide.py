@@ -284,7 +284,9 @@ REPAIRS = {
     "red": (record(DONE, pull={}, checks=RED), FollowUp(takes_round=True)),
     "a conflict": (
         record(DONE, pull={"conflict": True}),
-        Decline(Skip.AWAITS_TURN, "the repair of its conflict waits for its turn"),
+        Decline(
+            Skip.AWAITS_TURN, "the repair of its conflict waits for another pull request that changes the same files"
+        ),
     ),
     "a conflict in its turn needs no round": (
         record(DONE, pull={"conflict": True}, own={"turn": "repairing", "rounds": 3}),

@@ -21,7 +21,7 @@ async def test_the_overview_names_an_issue_at_the_limit_of_open_pull_requests(ta
     await talk.opened(max_open_pull_requests=1)
     page = await read_text(browser, "/")
     assert "2 things wait for you 0 todos running, 1 waiting" in page
-    assert f'{hosted.name}{second} "Second" cannot start It waits for a review of its other pull requests' in page
+    assert f"""{hosted.name}{second} "Second" cannot start It waits for a review of Postroom's other pull""" in page
 
     hosted.merge(talk.ref)
     await talk.rest()

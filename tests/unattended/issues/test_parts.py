@@ -27,7 +27,7 @@ async def test_each_part_follows_the_merge_of_the_last_and_only_the_final_one_cl
     talk.settings.pop("runner")
     [first] = await talk.todos()
     [dependent] = await talk.state.todos.create(DAEMON, [NewTodo(queue="other", title="Announce", after=[first.id])])
-    assert f"Part of {talk.issue}. Left for after its merge:\n\n> Tax, shipping" in newest(hosted).body
+    assert f"Part of {talk.issue}. Still to do after this is merged:\n\n> Tax, shipping" in newest(hosted).body
 
     for number, result in enumerate([{"remaining": "Shipping"}, {}], 2):
         talk.script(FIX + agent.complete(summary="More", **result))
@@ -52,7 +52,9 @@ async def test_each_part_follows_the_merge_of_the_last_and_only_the_final_one_cl
 
 
 @on_sqlite
-@pytest.mark.parametrize("reason", ["the label postroom was removed", "it has had 2 parts"])
+@pytest.mark.parametrize(
+    "reason", ["the label postroom was removed", "it splits the work on one issue into at most 2 parts"]
+)
 async def test_a_remainder_that_is_not_taken_up_is_named(talk, hosted, reason, monkeypatch):
     monkeypatch.setattr(parts, "MAX_PARTS", 2)
     await talk.opened(script=FIX + agent.complete(summary="Some", remaining="Always more"))
@@ -114,7 +116,7 @@ async def test_what_a_follow_up_has_said_outlasts_a_push_during_its_run(talk, ho
         talk.script("true")
     assert (await talk.rest())[-1].kind == "catch-up"
     assert "> Left tax out" in talk.payloads()[-1]["text"]
-    assert f"Part of {talk.issue}. Left for after its merge:\n\n> Tax" in newest(hosted).body
+    assert f"Part of {talk.issue}. Still to do after this is merged:\n\n> Tax" in newest(hosted).body
 
 
 @on_sqlite

@@ -362,7 +362,7 @@ async def test_a_member_continues_by_reopening_an_issue_that_a_part_has_closed(s
     for act in (standalone.reopen, standalone.close):
         act(split.issue, by="stranger")
         await split.rest()
-    assert split.said().count("reopen it") == 1
+    assert split.said().count("reopen the issue to start the next part") == 1
     assert "> Taxes" in split.said()
     assert len(hosted.pulls()) == 1
     standalone.reopen(split.issue)
@@ -400,7 +400,7 @@ async def test_an_issue_that_linear_syncs_with_the_forge_gets_one_pull_request(s
     assert sorted(todo.shown for todo in await split.rest()) == ["cancelled", "done"]
     assert len(hosted.pulls()) == 1
     comments = [*hosted.comments(copy), *standalone.comments(split.issue)]
-    assert sum("it works on this issue's copy" in comment.body for comment in comments) == 1
+    assert sum("it is already working on this issue's copy" in comment.body for comment in comments) == 1
 
     hosted.comment(copy, "Round it")
     standalone.comment(split.issue, "Round it")

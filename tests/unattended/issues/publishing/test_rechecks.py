@@ -175,11 +175,11 @@ async def test_a_broken_base_fails_no_pull_request_and_new_settings_are_tried(sh
     await shop.configure({"pause_on_broken_base": True, "check": check})
     await shop.work(ADD_CALL)
     tip = await shop.push({"needs-redis": ""})
-    assert "also on main" in (await shop.recheck()).body
+    assert "main is broken too" in (await shop.recheck()).body
 
     await shop.configure({"pause_on_broken_base": True})
     pull = await shop.recheck(rechecks.RETRY_S)
-    assert "also on main" not in pull.body
+    assert "main is broken too" not in pull.body
     assert tip[:7] in pull.body
     assert shop.comments(pull.ref) == []
 
@@ -190,7 +190,7 @@ async def test_what_cannot_be_checked_is_named_without_a_comment_and_tried_again
     offline = shop.post.settings.data / "offline"
     offline.touch()
     await shop.push({"other": ""})
-    assert "also on main, setup" in (await shop.recheck()).body
+    assert "cannot start on main either: setup" in (await shop.recheck()).body
 
     offline.unlink()
     pull = await shop.recheck(rechecks.RETRY_S)

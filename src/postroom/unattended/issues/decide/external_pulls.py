@@ -46,7 +46,7 @@ def screen_request(record: Record, remark: Remark) -> Decline | None:
     if is_for_person and not has_name(issue.labels, source.trust.label):
         return Decline(
             Skip.AMBIGUOUS_MENTION,
-            f"{names[0]} is a person's account too, and the label {source.trust.label} is not set",
+            f"the mention may be meant for the person {names[0]}, and the label {source.trust.label} is not set",
         )
     return screen_commit(record, remark)
 
@@ -60,8 +60,8 @@ def screen_commit(record: Record, remark: Remark) -> Decline | None:
     is_approved = any(work.todo.trusted and work.facts.get("ref") == pull.head_sha for work in record.work)
     if pull.fork and not is_approved and issue.updated_at > remark.activity.at:
         reason = (
-            "the pull request has changed since, so its commit may not be the one that you saw. Read the new "
-            "commits, and ask again"
+            "the pull request has changed since your request, and may have commits that you have not seen. Read "
+            "them, and ask again"
         )
         return Decline(Skip.FORK_CHANGED, reason, tells_author=True)
     return None

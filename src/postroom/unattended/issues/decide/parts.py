@@ -43,7 +43,7 @@ def next_part(record: Record, pulls: Sequence[OwnPull]) -> Decline | FollowUp | 
     if reason := decide.issue_withdrawal(record):
         return Decline(Skip.ISSUE_WITHDRAWN, reason)
     if number_after(pulls) > MAX_PARTS:
-        return Decline(Skip.PART_LIMIT, f"it has had {MAX_PARTS} parts")
+        return Decline(Skip.PART_LIMIT, f"it splits the work on one issue into at most {MAX_PARTS} parts")
     return FollowUp()
 
 

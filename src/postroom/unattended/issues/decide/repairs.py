@@ -72,7 +72,9 @@ def repair(record: Record) -> Decline | Wait | FollowUp | Stop:
     if has_conflict and record.pull.conflict_repairs >= MAX_CONFLICT_REPAIRS:
         return Stop()
     if has_conflict and record.pull.turn != "repairing":
-        return Decline(Skip.AWAITS_TURN, "the repair of its conflict waits for its turn")
+        return Decline(
+            Skip.AWAITS_TURN, "the repair of its conflict waits for another pull request that changes the same files"
+        )
     return FollowUp(takes_round=takes_round, takes_conflict_repair=has_conflict)
 
 

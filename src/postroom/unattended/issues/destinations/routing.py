@@ -32,7 +32,7 @@ class Lineage:
     def objection(self, connections: Connections) -> str:
         """Return why the work may not be published at all."""
         if any(facts_of(todo).get("sample") for todo in self.sourced):
-            return "it is a sample"
+            return "it comes from a sample webhook, not a real one"
         for name in sorted({str(todo.source) for todo in self.sourced}):
             with suppress(NotFound):
                 if connections.source(name).publish:
@@ -81,7 +81,7 @@ async def find_disclosure(connections: Connections, lineage: Lineage, origin: Or
     if target.private:
         return ""
     if not lineage.is_whole:
-        return f"{target.name} is public, and it is no longer known which request this work comes from"
+        return f"{target.name} is public, and Postroom can no longer tell whether the request for this work was private"
     by_subject = {(todo.source, todo.thread): todo for todo in lineage.sourced}
     for todo in by_subject.values():
         is_same_subject = (todo.source, todo.thread) == (origin.source, origin.subject)

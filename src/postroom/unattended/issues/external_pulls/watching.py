@@ -38,7 +38,7 @@ LATE_WEBHOOK_MS = 3_600_000
 """A webhook does not say when its comment was written."""
 STOPPED = (
     f"Postroom has stopped after {MAX_AUTOMATIC_REPAIRS} automatic repairs, "
-    "and a check of this pull request still fails."
+    "and a check of this pull request still fails. It will not try again by itself."
 )
 
 

@@ -100,8 +100,9 @@ def status_of(
 
 def _describe_turn(pull: OwnPull) -> str:
     return (
-        f"its turn for a repair, after the overlapping pull request {pull.waits_behind}. A turn ends with the merge, "
-        f"or {TURN_HOURS} hours after the repair. To have this pull request repaired first, approve it or comment on it"
+        f"its turn, after {pull.waits_behind}, which changes the same files. Postroom resolves such conflicts one at "
+        f"a time, and goes on when the repaired pull request is merged or has waited for {TURN_HOURS} hours. "
+        "To have this pull request repaired first, approve it or comment on it"
     )
 
 

@@ -29,13 +29,13 @@ _PHRASES = {
     WaitCause.BACKLOG: "the work ahead of it in the queue",
     WaitCause.SLOT: "a free slot on the runner's machine, which is busy with other work",
     WaitCause.BUDGET: "a new daily budget, which begins at midnight UTC",
-    WaitCause.HOURLY_LIMIT: "the hourly limit on runs to allow another",
+    WaitCause.HOURLY_LIMIT: "its runner, which has reached its hourly limit on runs",
     WaitCause.USAGE_LIMIT: "the agent's usage limit to reset",
     WaitCause.DISK_FULL: "free disk space on the runner's machine",
     WaitCause.BROKEN_BASE: "a repair of the base branch, on which the checks are broken",
-    WaitCause.RUNNER_PAUSED: "its runner, which is paused because of a problem",
+    WaitCause.RUNNER_PAUSED: "its runner, which is paused because of a problem (`postroom status` names it)",
     WaitCause.QUEUE_PAUSED: "its queue to be resumed",
-    WaitCause.MACHINE: "the machine that has its unpushed work. If that stays offline, another one starts over",
+    WaitCause.MACHINE: "the machine that has its unpushed work. If that machine stays offline, another one starts over",
 }
 """Each completes "It waits for …" in public. A position or a time in them would cost an edit at each change."""
 

@@ -14,7 +14,7 @@ from postroom.unattended.issues.pulls.model import OwnPull
 from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.state import item_of
 
-IGNORE_CHECKS = "If no change can fix a check, list it in the source's `ignore_checks`."
+IGNORE_CHECKS = "If no change to the code can fix a check, add its name to `ignore_checks` in Postroom's settings."
 
 
 def used_up(pull: OwnPull) -> str:
@@ -82,23 +82,23 @@ def awaits_approval(record: Record, todo_id: str) -> str:
             f"{command}."
         )
     way = f"Set the label again, or {command}" if record.source.is_forge else f"To approve it, {command}"
-    return f"This waits until the issue's present text is approved. {way}."
+    return f"Postroom does not start until a maintainer has approved the issue's current text. {way}."
 
 
 def label_awaits_approval(record: Record, todo_id: str) -> str:
     notice = awaits_approval(record, todo_id)
     if decide.is_over_daily_limit(record.source, record.work):
         return notice
-    cause = "The text is from an integration, an automation rule or a person who is not a member"
+    cause = "The issue's text is from an integration, an automation rule or a person who is not a member"
     if record.source.provider == "linear":
         rule = "after the issue's first three minutes, and after the last edit"
     else:
         rule = "after the last edit, so you can also remove the label and set it again"
-    return f"{notice}\n\n{cause}. A label approves such a text only if a member sets it {rule}."
+    return f"{notice}\n\n{cause}. The label counts as approval only if a member sets it {rule}."
 
 
 def unfinished(reason: str, remaining: str, *, can_reopen: bool = False) -> Message:
     text = f"Postroom will not continue, since {reason}."
     if can_reopen:
-        text += " If the merge of a part has closed it too early, reopen it, and the next part starts."
+        text += " If merging one part has closed the issue too early, reopen the issue to start the next part."
     return Message(text=f"{text} The agent has left this undone:", quote=remaining)

@@ -80,7 +80,7 @@ def collect(runs: Sequence[Run], *, commit: str, base: str, notes: Sequence[str]
     details = []
     refused, of_browser = browser_hosts.set_apart(run.refusals)
     if refused:
-        lines.append(f"{MARKS['note']} The agent was refused {', '.join(map(code_span, refused))}")
+        lines.append(f"{MARKS['note']} The agent was denied access to {', '.join(map(code_span, refused))}")
     if pages_url:
         lines.append(f"[The run, with its log and cost]({pages_url}/runs/{run.id})")
     if of_browser:

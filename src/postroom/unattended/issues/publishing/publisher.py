@@ -42,9 +42,11 @@ from postroom.unattended.runners.model import Run
 from postroom.unattended.runners.service import Runners
 from postroom.unattended.runners.workspaces.push import BranchPusher, Pushed, remote_branch
 
-ABOUT_ALL = "The evidence is about the whole pull request."
+ABOUT_ALL = "The report below covers the whole pull request, not only this push."
 REDONE = "The machine that did this work went offline before it was published, so Postroom is doing it again."
-LATE_PLAN = "A plan was asked for after the work had begun. The work stays unpublished, and a plan follows."
+LATE_PLAN = (
+    "A plan was requested after the agent had begun. Postroom does not publish that work, and will post a plan first."
+)
 
 
 class Publisher:
@@ -268,7 +270,11 @@ def _unreported_evidence(work: DoneWork, record: Record) -> str:
         if earlier.outcome == "done" and earlier.commit == run.commit and earlier.fails_check == run.fails_check:
             return ""
     heads = [external_pull.head_sha if external_pull else "", record.forge.head]
-    notes = [] if run.commit in heads else ["The checked commit is not the head, but an earlier one or a local merge"]
+    notes = (
+        []
+        if run.commit in heads
+        else ["These results are not for the latest commit, but for an earlier one or a local merge"]
+    )
     return evidence.collect(
         work.runs, commit=str(run.commit), base="", notes=notes, pages_url=work.pages_url
     ).to_markdown()
@@ -282,7 +288,9 @@ def _report_in_comment(work: DoneWork, pull: PullRequest, pushed: Pushed, reply_
         outcome="pushed",
         url=pull.url,
         comment=NewComment(origin=reply_to, message=report),
-        notices=_unfinished_notices(work.todo, reply_to, "a request gets one push"),
+        notices=_unfinished_notices(
+            work.todo, reply_to, "it does not split work into parts on somebody else's pull request"
+        ),
         fails_check=work.fails_check,
     )
 

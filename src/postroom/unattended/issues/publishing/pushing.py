@@ -30,7 +30,7 @@ from postroom.unattended.runners.workspaces.push import BranchPusher, Leaked, Pu
 
 MAX_LEAKS = 5
 CONFIRM_TIMEOUT_S = 30
-MERGES_UNREAD = "auto-merge is on, and would merge the push unread. Turn it off first"
+MERGES_UNREAD = "auto-merge is on, and could merge the push before anybody has read it. Turn auto-merge off first"
 CATCH_UP_TASK = """\
 Your last work is not pushed yet, since somebody has changed or merged the branch meanwhile. Postroom has combined \
 {head} and your work in your workspace, and says below if that has left a conflict. Check that they fit together.

@@ -66,7 +66,10 @@ def new_verdict(block: evidence.Block, *, base: str, is_held: bool) -> Message:
     else:
         text += " **The merge fails the checks.** Comment here to have the agent fix it."
     if is_held:
-        text += " It stays a draft, since auto-merge is on and would merge it unread. Mark it as ready yourself."
+        text += (
+            " It stays a draft, since auto-merge is on and could merge it before anybody has read it. "
+            "Mark it as ready yourself."
+        )
     failures = [finding for finding in block.findings if finding.level == "failure"]
     lines = "".join(f"\n- {finding.describe(code_span)}" for finding in failures)
     return Message(text=f"{text}\n{lines}".strip())
@@ -77,7 +80,7 @@ def question(todo: Todo, *, on_forge: bool) -> Message:
     if todo.claim_key == TAKE:
         text = "A person has taken this work over, and left it unfinished. Reply here to have the agent continue."
     if on_forge:
-        text += " Only replies by people with write access reach the agent; to pass on another one, quote it."
+        text += " Only replies by people with write access reach the agent. To pass on somebody else's reply, quote it."
     return Message(text=text, quote=todo.note or "", todo_id=todo.id)
 
 
@@ -124,7 +127,7 @@ def too_late(commit: str, branch: str) -> Message:
 
 def unpushed(advice: str) -> Message:
     text = "This was merged before Postroom could push its last work, and lacks that change."
-    return Message(text=f"{text} It stays on a branch of the runner's clone. {advice}")
+    return Message(text=f"{text} That work stays on a local branch, on the machine that runs Postroom. {advice}")
 
 
 def settled(url: str) -> Message:

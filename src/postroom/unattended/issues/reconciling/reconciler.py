@@ -342,7 +342,7 @@ def _handled_before(record: Record, label: Activity, todo_id: str | None) -> Wor
         made_at=milliseconds(label.at),
         url=label.issue.url,
         disposition="started" if todo_id else "declined",
-        reason="" if todo_id else "it was handled before dispositions were stored",
+        reason="" if todo_id else "an earlier release of Postroom has handled it",
         todo_id=todo_id,
     )
 

@@ -52,7 +52,7 @@ class Admission:
         others = await ledger.count_open(origin) if limit else 0
         if not decide.exceeds_open_pull_request_limit(source, pulls, others):
             return ""
-        reason = f"a review of its other pull requests, of which at most {limit} may be open"
+        reason = f"a review of Postroom's other pull requests, since at most {limit} may be open at once"
         await self._wait(origin, todo.id, WaitCause.OPEN_PULL_REQUESTS, reason)
         return reason
 
@@ -76,7 +76,10 @@ class Admission:
         competing = await host.closing_pulls(record.origin.ref)
         if not competing:
             return ""
-        reason = f"{competing[0]}, which would close this issue. To start anyway, remove the label and set it again"
+        reason = (
+            f"the pull request {competing[0]}, which would close this issue. "
+            "To start anyway, remove the label and set it again"
+        )
         await self._wait(record.origin, todo.id, WaitCause.COMPETING_PULL_REQUEST, reason)
         return reason
 

@@ -23,7 +23,7 @@ async def claim(db: Database, record: Record, todo: Todo) -> str:
     repository = record.origin.repository
     if not record.tracked:
         if await _is_under_way(db, store, await store.synced_todos(PullKey(repository, issue.ref.number))):
-            return "it works on this issue's copy in Linear"
+            return "it is already working on this issue's copy in Linear"
         return ""
     for name, number in issue.synced_with:
         copy = PullKey(repository, number)
@@ -31,7 +31,7 @@ async def claim(db: Database, record: Record, todo: Todo) -> str:
             continue
         for item, subject, _ in await store.subjects_of(repository, [f"#{number}"]):
             if await _is_under_way(db, store, [work.todo for work in await store.work(subject)]):
-                return f"it works on this issue's copy {repository}{item}"
+                return f"it is already working on this issue's copy {repository}{item}"
         await store.mark_handled(copy, [todo.id])
     return ""
 
