@@ -117,7 +117,7 @@ def test_a_plan_comes_first_and_a_wait_for_the_machine_is_named(local, init, dae
         assert init(local, "--runner=other", "--no-wait", "Wait", name="do")[0] == 0
         command = [sys.executable, "-m", "postroom", "do", "--runner=shop", "--plan", "Fix it"]
         with subprocess.Popen(command, cwd=local, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as do:
-            assert any("top-level at_once" in line for line in do.stderr)
+            assert any("because of at_once" in line for line in do.stderr)
             (tmp_path / "go").touch()
             output = " ".join(do.stderr.read().split())
     assert "Postroom needs your approval of plan 1: Use cents." in output

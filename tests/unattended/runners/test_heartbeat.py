@@ -51,7 +51,7 @@ def test_a_run_is_interrupted_shortly_before_its_last_renewal_expires(job, clock
     clock.sleep(89)
     assert heartbeat.interruption is None
     clock.sleep(2)
-    assert heartbeat.interruption == "the daemon was away for longer than a claim lasts"
+    assert heartbeat.interruption == "the daemon did not answer in time to renew the todo's lease"
 
 
 def test_a_daemon_that_is_away_is_awaited(job):

@@ -97,7 +97,7 @@ async def test_files_of_prepare_are_saved_only_if_the_agent_edits_them(rig):
     _, run = await rig.finish()
     saved = git(rig.shop, "ls-tree", "--name-only", run.branch).split()
     assert (run.outcome, saved) == ("done", ["again", "edited", "work"])
-    assert "overwritten files of prepare, with any edit by the agent: 'again'." in " ".join(run.warnings)
+    assert "files that `prepare` writes, and any edits by the agent: 'again'." in " ".join(run.warnings)
     assert [git(rig.shop, "show", f"{run.branch}:{each}") for each in ("edited", "work")] == ["mine", ""]
     assert "Changes by prepare to unignored files are not saved" in " ".join(run.warnings)
 

@@ -112,7 +112,7 @@ async def test_a_review_without_a_result_is_made_up_for(rig, shop):
 
 async def test_a_crash_in_the_turn_for_the_findings_is_named(rig, shop):
     run = await work(rig, "exit 7")
-    assert run.warnings == ["The agent's turn for the remarks broke off, so they have no answer: exit code 7"]
+    assert run.warnings == ["The agent's turn ended before it had answered Postroom's remarks: exit code 7"]
 
 
 async def test_a_mistyped_reviewer_is_named_before_any_run(rig):

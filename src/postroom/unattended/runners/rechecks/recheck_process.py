@@ -126,7 +126,7 @@ class Recheck(RecheckJob):
         if self.waits_for_broken_base and find_breakage(checked.verification):
             breakage = find_breakage(verifier.run(tip.commit))
             if breakage:
-                raise Unavailable(f"also on {tip.name}, {breakage}")
+                raise Unavailable(f"{tip.name} is broken too: {breakage}")
         if not checked.judge().outcome.is_accepted:  # a flaky test should notify nobody
             checked = check_change(verifier, merge)
         if checked.verification.failures:
@@ -158,7 +158,7 @@ def _require_working_machine(verifier: Verifier, verification: Verification, tip
         on_base = verifier.run(tip.commit, only=dict.fromkeys(names, ()))  # no stored result can tell that
         for result in on_base.failures.values():
             if result.is_unmet or result.step == "setup":
-                raise Unavailable(f"also on {tip.name}, {result.reason}")
+                raise Unavailable(f"a check cannot start on {tip.name} either: {result.reason}")
 
 
 def main() -> None:

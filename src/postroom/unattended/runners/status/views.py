@@ -20,7 +20,7 @@ def view_of(
     status, state = _describe_status(member, run, pauses)
     waits_for_slot = is_full and status == "idle"
     if waits_for_slot:
-        state = "waits for other work to end, because of the top-level at_once or daily_budget_usd"
+        state = "waits for other work to end, because of at_once or daily_budget_usd in postroom.toml"
     return RunnerView(
         name=agent,
         runner=runner.name,

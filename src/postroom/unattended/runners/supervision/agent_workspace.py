@@ -74,7 +74,7 @@ class AgentWorkspace:
             return
         if paths := sorted(self._files_of_prepare & self._listings.changed(old, new)):
             names = list_paths(paths)
-            self._warn([f"The check has overwritten files of prepare, with any edit by the agent: {names}."])
+            self._warn([f"The check has overwritten files that `prepare` writes, and any edits by the agent: {names}."])
 
 
 def describe_unsaved(step: str, paths: Sequence[str]) -> str:

@@ -17,7 +17,10 @@ _IGNORED_SIGNALS = (signal.SIGPIPE, signal.SIGXFSZ, signal.SIGINT, signal.SIGQUI
 
 def main(session: str, *command: str) -> None:
     if not os.isatty(0):
-        sys.exit("The runner's wrapper passes no terminal on. Edit the files in the workspace from outside instead.")
+        sys.exit(
+            "No session can open in the runner's wrapper, since it provides no terminal. "
+            "Edit the workspace's files from outside instead."
+        )
     if session:
         program_for(command[0]).before_opening(session)
     if os.getsid(0) != os.getpid():

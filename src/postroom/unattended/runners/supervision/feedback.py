@@ -35,7 +35,7 @@ FAILING_BASE_FOR_PERSON = """\
 The check also fails on the base, without this work:
 {output}
 
-If you finish again, a pull request says that the check fails."""
+If you finish again without a fix, the pull request will say that the check fails."""
 TARGET_MERGED = """\
 {reason}
 Postroom has now merged that branch into yours. Resolve any conflicts that `git status` shows, and fix what fails.

@@ -48,7 +48,7 @@ class Heartbeat:
         if self.directive.claim == "lost":
             return "its todo was taken back"
         if time.monotonic() > self._renewed_at + 0.9 * self._job.lease_s:  # the rest is for ending them
-            return "the daemon was away for longer than a claim lasts"
+            return "the daemon did not answer in time to renew the todo's lease"
         return None
 
     def synchronize(self) -> Directive:

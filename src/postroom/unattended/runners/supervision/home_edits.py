@@ -49,4 +49,4 @@ def _move_aside(root: Path, paths: list[str], folders: Folders) -> list[str]:
             UntrustedFolder(root).move_to(UntrustedFolder(Path(kept)), path)
     except OSError as error:
         return [f"The agent's changes to {names} could not be set aside: {error}"]
-    return [f"The agent's changes to {names} reach neither later turns nor your own files. They are kept in {kept}."]
+    return [f"The agent's changes to {names} do not affect later turns or your own files. They are kept in {kept}."]

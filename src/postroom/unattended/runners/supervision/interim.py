@@ -25,7 +25,7 @@ from postroom.unattended.runners.workspaces.workspace import Workspace
 MAX_REPORT = 20_000
 """Agent programs cut a longer result themselves, or put it into a file."""
 _FAILED_BEFORE = "The check also fails without your work. Fix only what you have caused, or what the task asks for."
-_EXCUSED = "Your work passes. What fails on the base too is excused, so fix it only if the task asks for that."
+_EXCUSED = "Your work passes. Failures that the base has too do not count, so fix them only if the task asks for that."
 _TARGET_FOLLOWS = "After `complete`, Postroom merges that branch into yours, and gives you another turn."
 
 

@@ -128,7 +128,7 @@ class Preparation:
             commit = remotes.current_commit(self._git, config.base, online=config.fetch, warnings=[])
             return self.check_base(verifier, commit, trusts_store=False)
         except OSError as error:
-            self._journal.warn([f"The failure counts as the change's, since the base cannot be checked: {error}"])
+            self._journal.warn([f"The failure is attributed to the change, since the base cannot be checked: {error}"])
             return None
 
     def check_base(self, verifier: Verifier, commit: str, *, trusts_store: bool = True) -> Verdict | None:

@@ -227,7 +227,7 @@ def _judge_turn(state: RunState, last_turn: TurnResult) -> Verdict:
         reason = f"{job.config.program} got no answer from its model: {turn.cutoff}"
         return obstructed(reason, TroubleKind.OUTAGE, holder=job.slot.account_holder)
     if turn.is_over_budget and not job.start.is_review:  # the scheduler then asks a person, or waits for the next day
-        return Verdict(outcome="released", note="it was interrupted at its budget")
+        return Verdict(outcome="released", note="it was interrupted when it reached its budget")
     if turn.cutoff:
         return Verdict(outcome="failed", note=turn.cutoff)
     has_completed = directive.outcome == "done"  # in an earlier round

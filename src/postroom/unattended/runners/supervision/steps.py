@@ -144,9 +144,7 @@ class Steps:
                     step = self._blame_base(result, step)
                 elif isinstance(result, TurnResult) and state.before_remarks and result.has_broken_off:
                     reason = result.turn.cutoff or result.turn.result.note
-                    self._journal.warn(
-                        [f"The agent's turn for the remarks broke off, so they have no answer: {reason}"]
-                    )
+                    self._journal.warn([f"The agent's turn ended before it had answered Postroom's remarks: {reason}"])
             if step.outcome == "done":
                 self._work_review.conclude(self._run)
                 step = self._conclude(step)

@@ -18,7 +18,10 @@ def find_commits(
         commit = work["commit"]
         folder = work["repository"]
         if folder != str(git.folder) and work["base_commit"] and not git.resolve(work["base_commit"]):
-            warnings.append(f"The predecessor's branch {branch} is not merged: {folder} has another history.")
+            warnings.append(
+                f"The predecessor's branch {branch} is not merged: it was made in {folder}, "
+                "from a commit that this repository lacks."
+            )
             continue
         upstream = remotes.find_upstream(git, base) if work["is_merged"] and online else None
         if upstream:

@@ -278,8 +278,8 @@ class _Push:
         suspects -= list_step_commits(self._git, works)
         if commits := [commit for commit in self._list_commits(head, public) if commit in suspects]:
             raise Rejected(
-                "earlier steps were built on commits that are not on the forge, and that no checked step has made: "
-                + some_of([commit[:10] for commit in commits]),
+                "the push would also publish local commits that earlier steps were built on, and that no checked "
+                f"step has made: {some_of([commit[:10] for commit in commits])}",
                 hint=f"Read them in {self._git.folder}. If they may be public, push them to any branch, and retry.",
             )
 

@@ -35,7 +35,7 @@ def rescue(clone: Clone, refs: Refs, *, prefix: str, commit: str, known: Sequenc
             rescued.problems.append(str(error))
             tips = [commit] if commit in commits and commit not in {"", *beyond} else []
         if len(tips) > limit:
-            rescued.problems.append(f"it has more than {limit} lines of work")
+            rescued.problems.append(f"they form more than {limit} separate branches")
         taken = []
         for tip in tips[:limit]:
             try:
