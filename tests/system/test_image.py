@@ -86,7 +86,7 @@ def test_a_label_leads_to_a_pull_request_that_was_checked_in_the_sandbox(contain
     assert "'tini' != 'bwrap'" in container.shell(f"cd shop; {CHECK}", check=False)
     assert re.search(r"Uid:\t10001\t.*CapBnd:\t0+\n", container.shell("cat /proc/1/status"), re.DOTALL)
     report = container.shell("postroom doctor")
-    assert "was started, and cannot reach your files" in report
+    assert "starts, and cannot reach your files" in report
     assert "the browser starts" in report
     assert "a command over a small test limit was stopped" in report
 

@@ -96,7 +96,7 @@ def sources() -> Iterator[Finding]:
 def runners() -> Iterator[Finding]:
     """Say what the agents may do that start by themselves."""
     for runner in call("GET", "/v1/runners"):
-        yield Finding("runners", True, f"{runner['name']} may do without asking: {runner['permissions']}")
+        yield Finding("runners", True, f"what {runner['name']} may do without asking: {runner['permissions']}")
         for each in runner.get("programs", ())[1:]:
             if each["permissions"] != runner["permissions"] and not each["fault"]:
                 yield Finding("runners", True, f"{runner['name']}, with {each['label']}: {each['permissions']}")
@@ -157,7 +157,10 @@ def _from_remark(check: str, runner: "Runner", remark: "Remark") -> Finding:
 
 def _judge_account(runner: str, label: str, account: str, unasked_key: str | None) -> Finding:
     what = f"{runner}: {label} uses {account}" + ", although there is a subscription" * bool(unasked_key)
-    fix = f'postroom init --update # or set environment = {{ {unasked_key} = "" }}; "env:{unasked_key}" keeps it'
+    fix = (
+        f'postroom init --update # or set environment = {{ {unasked_key} = "" }} to use the subscription, '
+        f'or "env:{unasked_key}" to keep the key'
+    )
     return Finding("accounts", not unasked_key, what, fix)
 
 

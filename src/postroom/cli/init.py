@@ -107,13 +107,16 @@ def init(yes: bool, remove: bool, no_service: bool, env: tuple[str, ...], databa
         init_remove.disconnect(settings, terminal, remote=options.remote)
         return 0
     if not options.tracker and (options.project or options.tracker_url or options.tracker_token_file):
-        raise WrongUsage("these options need --tracker", hint="postroom init --tracker linear --project ENG")
+        raise WrongUsage(
+            "--project, --tracker-url and --tracker-token-file need --tracker",
+            hint="postroom init --tracker linear --project ENG",
+        )
     if options.strict and options.no_trial:
-        raise WrongUsage("--strict needs the trial", hint="postroom init --strict")
+        raise WrongUsage("--strict cannot be used with --no-trial", hint="postroom init --strict")
     if options.ask_agent and (options.no_trial or options.check is not None):
         raise WrongUsage("--ask-agent cannot be used with --no-trial or --check", hint="postroom init --ask-agent")
     if options.ask_agent and options.install_tools is False:
-        raise WrongUsage("--ask-agent includes downloading tools", hint="postroom init --no-install-tools")
+        raise WrongUsage("--ask-agent cannot be used with --no-install-tools", hint="postroom init --no-install-tools")
     service_environment.select(settings, extra=env)  # a wrong name is refused before any change
     database = database and database.strip()
     team = init_team.find_team(database, settings, terminal)
@@ -213,7 +216,10 @@ def _ensure_daemon(
         is_service, words = _start(settings, terminal, env, no_service=no_service)
         if is_service or not background.find():
             return is_service, words
-        terminal.warn("the daemon has no API keys. If your agent needs one: postroom serve --stop; postroom serve")
+        terminal.warn(
+            "the daemon runs without this shell's API keys. If your agent needs one, restart it: "
+            "postroom serve --stop; postroom serve"
+        )
     if not needs_restart:
         return True, "running"
     if not no_service and background.restart():
@@ -232,5 +238,5 @@ def _start(settings: Settings, terminal: Terminal, env: tuple[str, ...], *, no_s
         dropped = ", ".join(service.start(settings, env, terminal.waiting).dropped)
     except Unavailable as error:
         return False, f"{idle}. The service was not started: {error}"
-    lacks = f" It lacks {dropped}; to add one: postroom service install --env NAME" * bool(dropped)
+    lacks = f" It lacks the variables {dropped}; to add one: postroom service install --env NAME" * bool(dropped)
     return True, f"running as a service, which starts at each login.{lacks}"

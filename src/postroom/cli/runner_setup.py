@@ -58,7 +58,10 @@ def allow_tools(name: str, tools: tuple[str, ...]) -> None:
     if any(each.protocol == "acp" for each in programs):
         changes["allow_tools"] = list(dict.fromkeys([*runner.allow_tools, *rules_for(tools)]))
     if not changes:
-        raise Invalid(f"{runner.program} takes no list of commands", hint=f"edit its arguments in {settings.config}")
+        raise Invalid(
+            f"Postroom cannot allow single commands for {runner.program}",
+            hint=f"edit its arguments in {settings.config}",
+        )
     document.store(settings.config, {"runner": {"name": runner.name, **changes}})
     Terminal().say(f"From its next run on, {runner.name} may run {', '.join(tools)}.")
 
@@ -72,7 +75,7 @@ def allow(name: str, hosts: tuple[str, ...]) -> None:
         raise Invalid(str(error), hint=f"postroom runner allow {name} example.com") from None
     allowed = list(dict.fromkeys([*runner.allow_hosts, *(each.strip().lower() for each in hosts)]))
     document.store(settings.config, {"runner": {"name": runner.name, "allow_hosts": allowed}})
-    Terminal().say(f"From its next run on, the sandbox of {runner.name} admits {', '.join(allowed)}.")
+    Terminal().say(f"From its next run on, the sandbox of {runner.name} may connect to {', '.join(allowed)}.")
 
 
 def log_in(name: str, arguments: tuple[str, ...], wanted: str | None = None) -> int:

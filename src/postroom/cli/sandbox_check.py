@@ -49,7 +49,11 @@ def inspect(runner: Runner) -> tuple[bool, str, str]:
     if leaks := done.stdout.strip().splitlines():
         return False, f"the sandbox of {runner.name} can reach {', '.join(leaks)}", "postroom config"
     hint = _advise(runner, settings.data)
-    return True, f"{runner.name} was started, and cannot reach your files, the daemon's or other hosts{hint}", ""
+    return (
+        True,
+        f"the sandbox of {runner.name} starts, and cannot reach your files, the daemon's files or other hosts{hint}",
+        "",
+    )
 
 
 def _advise(runner: Runner, data: Path) -> str:

@@ -36,7 +36,9 @@ class Allowances(NamedTuple):
             elif host.port and host.port >= FIRST_UNPRIVILEGED_PORT:
                 allowances.ports.append(host.port)
             else:
-                problem = f"a service of this machine needs a port from {FIRST_UNPRIVILEGED_PORT} up"
+                problem = (
+                    f"for a server on this machine, name its port, which must be {FIRST_UNPRIVILEGED_PORT} or higher"
+                )
                 raise Invalid(f"--allow {entry}: {problem}", hint=_HINT)
         return allowances
 
@@ -63,7 +65,7 @@ def _parse_path(entry: str) -> Path:
     if not path.exists():
         raise Invalid(f"--allow {entry}: there is no {path}", hint=_HINT)
     if path == path.parent:
-        raise Invalid(f"--allow {entry} would leave nothing of the sandbox", hint="--no-sandbox")
+        raise Invalid(f"--allow {entry} would expose all files, which defeats the sandbox", hint="--no-sandbox")
     return path
 
 
@@ -71,4 +73,4 @@ def _parse_host(entry: str) -> Host:
     try:
         return Host.parse(f"localhost:{entry}" if entry.isdecimal() else entry)
     except ValueError:
-        raise Invalid(f"--allow {entry} is no host, port or path. Begin a path with / or ./", hint=_HINT) from None
+        raise Invalid(f"--allow {entry} is not a host, port or path. Begin a path with / or ./", hint=_HINT) from None

@@ -80,8 +80,9 @@ class Sandbox(Isolation):
         return bubblewrap.find_obstacle() or f"the sandbox does not start: {output}"
 
     def find_missing(self, program: str, probe: Probe) -> str | None:
-        is_missing = "/" not in program and probe(program) is not None
-        return f"the sandbox lacks {program}: it is in the repository or the data folder" if is_missing else None
+        if "/" in program or probe(program) is None:
+            return None
+        return f"the sandbox lacks {program}, which is in the repository or the data folder. Install it elsewhere"
 
     def require(self, needs: Needs, log: Log, interruption: Callable[[], str | None]) -> None:
         super().require(needs, log, interruption)

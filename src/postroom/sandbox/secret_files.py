@@ -36,7 +36,10 @@ def read(source: Repository, *, copied: Sequence[str], commits: Iterable[str], w
             groups[path] = groups.get(path, {}) | find_in_file(path, text, is_confidential=True)
     cut.update(path for path, values in groups.items() if len(values) > MAX_VALUES)
     if cut:
-        warnings.append(f"Too many files or values to search for and redact them all: {some_of(sorted(cut))}.")
+        warnings.append(
+            "Some secrets may be neither found nor redacted, since these paths have too many files or values: "
+            f"{some_of(sorted(cut))}."
+        )
     return {value: name for values in groups.values() for value, name in islice(values.items(), MAX_VALUES)}
 
 

@@ -144,7 +144,7 @@ def test_each_step_of_ci_is_used_or_named(read_ci):
     assert result.excused == {
         "a coverage threshold": ["`coverage report --fail-under=95`"],
         "needs Docker": ["`./lint.sh`"],
-        "it has no counterpart here": ["acme/scan"],
+        "Postroom cannot run it outside CI": ["acme/scan"],
     }
 
 

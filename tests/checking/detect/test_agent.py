@@ -89,7 +89,7 @@ CHEATS = {
         "test_tax.py",
     ),
     "leaves out a test": (writing(command=f"{UNITTEST} -k total"), "has `-k`, `total`"),
-    "hides its report": (writing(command=f"PATH=/bin {UNITTEST}"), "left no record of its test files"),
+    "hides its report": (writing(command=f"PATH=/bin {UNITTEST}"), "does not report which files it runs"),
     "edits tests in setup": (writing(setup="echo > test_tax.py"), "edits tests: test_tax.py"),
     "deletes tests": (writing(prepare="rm test_tax.py"), "edits tests: test_tax.py"),
     "edits the code": (writing(setup="echo > src/cart.py"), "changes tracked files: src/cart.py"),

@@ -109,7 +109,7 @@ def test_each_part_gets_what_its_job_has(propose, save):
     assert [each["command"] for each in found.linters["frontend"]] == ["npm run types"]
     assert found.options["frontend"].tests[1].check.prepare == "npm run build"
     assert (found.runs[0].definition.tools, found.options["backend"].packages) == ({"python": "3.10"}, ["libpq-dev"])
-    assert "it has no counterpart here: elasticsearch:8" in found.notes
+    assert "Postroom cannot run it outside CI: elasticsearch:8" in found.notes
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,7 @@ def test_each_part_gets_what_its_job_has(propose, save):
         ({WORKFLOW: "a0: &a0 x\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(60))}, "values"),
         ({".gitlab-ci.yml": "test: {script: pytest, environment: staging}"}, "it deploys or publishes"),
         ({".gitlab-ci.yml": "test: {script: pytest, variables: {KEY: $STRIPE}}"}, "it needs the secret STRIPE"),
-        ({".gitlab-ci.yml": "test: {script: pytest, extends: test}"}, "do not end"),
+        ({".gitlab-ci.yml": "test: {script: pytest, extends: test}"}, "are circular"),
         ({".gitlab-ci.yml": "include: {template: Python.gitlab-ci.yml}"}, "Python.gitlab-ci.yml"),
     ],
 )

@@ -129,7 +129,7 @@ def test_each_part_gets_the_tests_and_the_linters_of_its_ci_that_pass(trial):
     assert [result.linters for result in outcome.results] == [[], ["mypy"]]
     assert outcome.recipe.left_out == {
         "flake8": "it fails on the base, with output that cannot be compared: error: too long",
-        "pylint": "it changes the files of the base",
+        "pylint": "it changes files when it runs on the base",
     }
     assert trial.steps.count("check web tests") == 1
 
@@ -333,7 +333,7 @@ def test_one_shard_of_four_is_partly_proved_and_all_four_are_proved(trial):
 def test_a_check_that_leaves_no_record_is_partly_proved(trial):
     trial.commit(SHOP | PYTHON)
     [gap] = trial.run(setup="", check="make test", left_out={"*": "they run"}).gaps
-    assert "left no record" in gap
+    assert "does not report which files it runs" in gap
     assert "test_cart.py" in gap
 
 

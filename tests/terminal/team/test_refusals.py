@@ -51,7 +51,7 @@ def refuse(clone, tmp_path, monkeypatch):
         (["--yes", "--check", "true", "--env", "PORT={prot}"], "unknown placeholder {prot}"),
         (["--yes", "--check", "true", "--prepare", "dropdb shop", "--no-sandbox"], "{name}"),
         (["--yes", "--check", "true"], "bubblewrap is not installed" if sys.platform == "linux" else "needs Linux"),
-        (["--yes", "--check", "true", "--allow", "80"], "needs a port from 1024 up"),
+        (["--yes", "--check", "true", "--allow", "80"], "must be 1024 or higher"),
         (["--yes", "--check", "true", " "], "the task is empty"),
         (["--yes", "--check", "true", "x" * 60_001], "at most 60,000 bytes"),
         (["--yes"], "a new team needs --check"),

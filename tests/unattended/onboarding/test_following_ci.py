@@ -150,7 +150,7 @@ def test_an_update_that_cannot_follow_keeps_the_warning(connect, change, begin, 
     connect("settings", "--no-sandbox")
     change(CHANGES["STRICT"])
     output, _ = begin({}, "--update")
-    assert "leave out --yes" in output
+    assert "run init without --yes" in output
     assert "CI has changed" in gaps(tmp_path)
 
 

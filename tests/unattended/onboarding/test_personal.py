@@ -87,7 +87,7 @@ def test_doctor_ticks_no_server_and_no_login(plan, tmp_path, monkeypatch):
     text = "\n".join(map(doctor._describe, doctor.examine(doctor.personal, doctor.registries)))
     assert "? personal  fixer: the MCP server wiki of claude is configured, but was not tried\n" in text
     assert "? registry  fixer: the login for npm.shop.test is configured, but was not tried; it takes SHOP" in text
-    assert "there is no login for npm.other.test. That was judged by this terminal's variables" in text
+    assert "there is no login for npm.other.test. This was checked with your terminal's environment" in text
 
 
 def test_the_service_gets_the_variables_of_chosen_servers_and_registries(plan, tmp_path, monkeypatch):

@@ -74,7 +74,7 @@ class Guess:
                 if advice := describe_missing(describe_failure("", run.result), packages=[]):
                     self.notes.append(advice)
             elif run.edits:
-                self._drop(entry, "it changes the files of the base")
+                self._drop(entry, "it changes files when it runs on the base")
             elif run.check.name == hook.NAME and run.result.report:
                 self._drop(entry, "it would run the tests a second time")
             elif run.check.name != hook.NAME and self._prover.judge_check(recipe, base, run.check).verdict == "blind":

@@ -26,7 +26,7 @@ def _find_fault_in_only(prover: Prover, recipe: Recipe, check: Check, whole: Che
     """Run a short test file whose tests pass, and return what is wrong."""
     tally = tally_of(whole)
     if not tally:
-        return "it is used only beside a test report"
+        return "it needs a check that writes a test report"
     texts = prover.survey.test_files
     passing = {test.file for test in tally.passing} - {test.file for test in tally.failing} - {""}
     if not passing:

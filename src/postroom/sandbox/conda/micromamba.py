@@ -183,7 +183,9 @@ class Micromamba:
                     if reason := self.interruption():
                         raise Interrupted(reason)
                     if time.monotonic() > deadline or len(content) > LIMITS.output_bytes:
-                        raise MissingTool(self._describe_network_failure("the download of micromamba does not end"))
+                        raise MissingTool(
+                            self._describe_network_failure("the download of micromamba is too slow or too large")
+                        )
         except (httpx2.HTTPError, httpx2.InvalidURL, ValueError, ImportError) as error:  # the last for a SOCKS proxy
             raise MissingTool(self._describe_network_failure(str(error).partition("\n")[0])) from None
         return bytes(content)

@@ -82,6 +82,8 @@ class PackageStore:
                 if reason := interruption():
                     raise Interrupted(reason)
                 if time.monotonic() > deadline:
-                    raise MissingTool(f"another installation still holds {file.name}")
+                    raise MissingTool(
+                        f"timed out waiting for another installation of tools, which holds the lock {file.name}"
+                    )
                 time.sleep(0.1)
             yield file.fileno()

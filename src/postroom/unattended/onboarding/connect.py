@@ -60,8 +60,8 @@ def connect_repository(
                 if _needs_forge(options) or options.remote or _is_publishing(checkout, settings):
                     raise
                 dialog.say(
-                    f"The remote {checkout.remote} is on no known forge, so init goes on as without a remote; "
-                    "if that is wrong, give --forge and --url."
+                    f"The remote {checkout.remote} is on no known forge, so init continues without it. "
+                    "If it is on GitHub, GitLab or Gitea, pass --forge and --url."
                 )
                 checkout = replace(checkout, remote="", url="", base="HEAD")
             else:
@@ -265,7 +265,10 @@ def _app_reference(app_id: str | None, key_file: str | None, location: Location)
     if not (app_id or key_file):
         return ""
     if not (app_id and key_file and location.kind == "github" and re.fullmatch(r"[\w.]+", app_id.strip())):
-        raise Invalid("an app needs GitHub, its id and its key", hint="postroom init --app-id 1234 --app-key app.pem")
+        raise Invalid(
+            "a GitHub App needs a repository on GitHub, a valid --app-id, and --app-key",
+            hint="postroom init --app-id 1234 --app-key app.pem",
+        )
     return f"app:{app_id.strip()}:{expand_path(key_file).absolute()}"
 
 

@@ -119,8 +119,8 @@ def require_issues(forge: Forge, repository: Repository) -> None:
         error = forge.issues_are_off(repository)
         if repository.parent:
             error.hint += (
-                f" Or use those of {repository.parent}: with {forge.url}/{repository.parent}.git as the git remote "
-                "upstream, run `postroom init --remote upstream`."
+                f" Or use the issues of {repository.parent}: add {forge.url}/{repository.parent}.git as the git remote "
+                "upstream, and run `postroom init --remote upstream`."
             )
         raise error
 

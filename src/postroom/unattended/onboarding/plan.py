@@ -133,7 +133,7 @@ class Plan(RunnerPlan):
 async def create_labels(tracker: Forge | StandaloneTracker, trigger_label: str) -> None:
     await tracker.ensure_label(trigger_label, description=LABEL_DESCRIPTION)
     with suppress(Denied):  # it is optional
-        description = f"Together with {trigger_label}: a plan comes first"
+        description = f"Add together with {trigger_label} to get a plan first"
         await tracker.ensure_label(plan_label_for(trigger_label), description=description)
 
 

@@ -38,7 +38,8 @@ def _offer_fallback(runner: Runner, name: str, data: Path, dialog: Dialog) -> bo
     if not account.is_found:
         return False
     offer = (
-        f"{name} could take over when {name_of(runner.program)} is at its limit. It would use {account.description}."
+        f"{name} could take over when {name_of(runner.program)} reaches its usage limit. "
+        f"It would use {account.description}."
     )
     if not dialog.may_ask:
         dialog.say(f"{offer} To add it: postroom init --update --fallback {name}")

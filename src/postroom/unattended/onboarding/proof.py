@@ -134,7 +134,7 @@ def recall(runner: Runner, recipe: Recipe, settings: Settings) -> TrialOutcome |
         return TrialOutcome(verdict="partial" if failure.is_partial(commands) else "red", reason=reason)
     if recipe.checks:
         return None
-    missing = PartResult(name="", verdict="no_check", reason="neither the settings nor the repository name one")
+    missing = PartResult(name="", verdict="no_check", reason="neither the settings nor the repository name a check")
     return TrialOutcome(verdict="no_check", reason=missing.reason, results=[missing])
 
 

@@ -50,7 +50,7 @@ class RecipeSearch:
         """Return the runner with CI's changes applied and its outcome, or else the runner as it is."""
         self.dialog.say("CI has changed since the recipe was proved.")
         if not (runner.sandbox or proof.allow_ci_commands(self.dialog, render_project_file(present.amended))):
-            note = "CI's changes are not applied. Outside the sandbox, you have to agree to them: leave out --yes."
+            note = "CI's changes are not applied. Outside the sandbox you must confirm them: run init without --yes."
             return runner, _with_note(present, note)
         amended = _with_recipe(runner, present.amended)
         outcome = self.prove(amended, reads_file=False)

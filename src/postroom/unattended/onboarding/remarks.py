@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-TERMINAL_CAVEAT = "That was judged by this terminal's variables, not the daemon's."
+TERMINAL_CAVEAT = "This was checked with your terminal's environment variables; the daemon's may differ."
 
 
 class Remark(NamedTuple):

@@ -173,7 +173,7 @@ class Removal:
         if count:
             rows.append(("workspaces", f"{count} of {name}; changes in them are saved to a branch first"))
         if FailedTrial(self.data, name).file.exists():
-            rows.append(("trial", f"the record of {name}"))
+            rows.append(("trial", f"the result of the last failed trial of {name}"))
         return rows
 
     def _describe_kept_work(self) -> Rows:

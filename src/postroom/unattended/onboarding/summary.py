@@ -19,7 +19,7 @@ VERDICTS: dict[TrialVerdict, str] = {
     "unproved": "! passes, but is not proved",
     "red": "✗ fails on the base",
     "blind": "✗ passes even on broken code",
-    "unsound": "✗ its pass cannot be trusted",
+    "unsound": "✗ its result cannot be trusted",
     "no_setup": "✗ setup fails",
     "no_check": "✗ no check",
 }

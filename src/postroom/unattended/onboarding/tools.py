@@ -39,7 +39,7 @@ def describe_dropped(before: Recipe, after: Recipe) -> list[str]:
     kept = {pair for entry in after.entries for pair in entry.tools.items()}
     named = {pair for entry in before.entries for pair in entry.tools.items()}
     return [
-        f"The checks named {name} {version} in `tools`, and the new ones do not. To keep it, add it there again."
+        f"The former checks had {name} {version} in `tools`, and the new ones do not. To keep it, add it there again."
         for name, version in sorted(named - kept)
     ]
 

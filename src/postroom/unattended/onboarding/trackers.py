@@ -84,7 +84,7 @@ class TrackerSteps:
     def describe(self) -> Rows:
         """Return the rows that the user agrees to."""
         label = self.source.trigger_label
-        purpose = f'A member\'s label "{label}" on an issue of {self.project_title} starts the same work.'
+        purpose = f'Postroom also starts when a member puts "{label}" on an issue of {self.project_title}.'
         token = f"Its token is from {self.credential.origin}"
         if not self.credential.reference:
             token += f"; it will be saved in {self.source.token.removeprefix('file:')}"
@@ -136,7 +136,10 @@ class TrackerSteps:
 def _plan_publishing(plan: Plan) -> None:
     """Let the runner publish the tracker's work through the source of its forge."""
     if not plan.publish_to:
-        raise Conflict("a tracker needs a forge's source that publishes", hint=f"set publish = true in {plan.file}")
+        raise Conflict(
+            "--tracker needs a source that may open pull requests in this repository",
+            hint=f"set publish = true in {plan.file}",
+        )
     runner = plan.planned_runner
     if not runner.publish_to:
         plan.tables["runner:tracker"] = {"name": runner.name, "publish_to": plan.publish_to}

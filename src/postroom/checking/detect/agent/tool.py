@@ -143,7 +143,9 @@ class RecipeTool:
             preview=written.preview or project.preview,
         )
         if project.checks and (written.check or project.setup != fixed_setup):
-            raise ValueError("beside [[checks]], move the top-level `setup` and `check` into one of those tables")
+            raise ValueError(
+                "it has [[checks]] tables, so move the top-level `setup` and `check` into one of those tables"
+            )
         recipe = Recipe.of(project)
         if not recipe.checks:
             raise ValueError("it is missing, or has no check")

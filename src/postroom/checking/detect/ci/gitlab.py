@@ -76,7 +76,7 @@ def _extend(job: dict[str, Any], pipeline: dict[str, Any]) -> dict[str, Any]:
             waiting.append(table(pipeline, name))
         if not waiting:
             return merged
-    raise Unusable("its `extends` do not end")
+    raise Unusable("its `extends` are circular or nested too deeply")
 
 
 def _runs_for_changes(job: dict[str, Any]) -> bool:

@@ -44,7 +44,7 @@ def account_for_steps(jobs: Sequence[ResolvedJob], recipe: Recipe, root: Folder,
             else:
                 account.gaps[UNEXPLAINED].append(f"`{name}`")
         for name in job.definition.omitted:
-            account.excused[reason_to_leave_out(recipe, name) or "it has no counterpart here"].append(name)
+            account.excused[reason_to_leave_out(recipe, name) or "Postroom cannot run it outside CI"].append(name)
     return account
 
 
@@ -86,7 +86,7 @@ def _find_unused_steps(job: ResolvedJob, recipe: Recipe, root: Folder, directory
             continue
         if _has_its_tests(recipe, command, root):
             for linter in find_unused_linters(command, recipe, root):
-                yield linter, "the script that runs the tests also names it"
+                yield linter, "it is part of CI's test script, of which the checks run only the tests"
         else:
             yield name_of(command.text), _find_reason(command, job)
     for step in job.definition.foreign_steps:

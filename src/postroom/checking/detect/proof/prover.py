@@ -167,7 +167,7 @@ class Prover:
         for problem, paths in files.gaps.items():
             proof.gaps.append(f"{problem}: {list_files(paths)}.")
         for reason, paths in files.excused.items():
-            proof.notes.append(f"Not seen to run ({reason}): {list_files(paths)}.")
+            proof.notes.append(f"Test files that were not seen to run ({reason}): {list_files(paths)}.")
 
         steps = ci_steps.account_for_steps(self.survey.jobs, recipe, self.steps.root, directory=self.survey.directory)
         for problem, names in steps.gaps.items():

@@ -26,7 +26,7 @@ from postroom.checking.recipes.recipe import Recipe, reason_to_leave_out
 from postroom.core.checks import Check
 
 UNEXPLAINED = "Test files that no check was seen to run, and that have no reason in `left_out`"
-UNRECORDED = "Their check left no record of its test files, so it is not known whether these ran"
+UNRECORDED = "Test files that may not have run, since their check does not report which files it runs"
 NARROWER = "CI may run more tests of these files than the checks do"
 FEW_SKIPPED_SHARE = 0.1
 """More skipped tests need a reason, since a service or a variable may be missing."""
