@@ -141,19 +141,6 @@ from {rows: id text, place bigint}
 where message_id = rows.id and agent = :agent and state = 'pending'
 returning message_id;
 
--- name: unnumbered
-select message_id from deliveries
-join agents on name = agent and (adapter is null or agents.endpoint_id is null)
-where agent = :agent and due_at < 253370764800000 and state = 'pending' and deliveries.inbox_seq is null
-  and (deliveries.endpoint_id is null or deliveries.endpoint_id = agents.endpoint_id)
-order by seq
-limit 1000;
-
--- name: number
-update deliveries set inbox_seq = rows.place
-from {rows: id text, place bigint}
-where message_id = rows.id and agent = :agent and inbox_seq is null;
-
 -- name: fetched
 select * from messages
 where id {in ids}

@@ -193,11 +193,6 @@ class Messages:
         """Queue delivered messages again that have not reached the agent after all."""
         await self.store.give_back(agent, ids)
 
-    async def load(self, ids: Sequence[str]) -> list[Receipt]:
-        """Return messages in this order. The caller has checked who may see them."""
-        found = {message.id: message for message in await self.store.load(ids)}
-        return await self.store.receipts([found[id] for id in ids if id in found])
-
     async def ack(self, caller: Caller, id: str, agent: str | None = None) -> Receipt:
         """Note that a message was read: by the caller, unless another recipient is named."""
         receipt = await self._find(caller, id)

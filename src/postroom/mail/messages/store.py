@@ -148,16 +148,6 @@ class MessageStore:
         """Return messages in delivery order."""
         return [Message(*row) for row in await self.db.run("messages.fetched", ids=ids)]
 
-    async def unnumbered(self, agent: str) -> list[str]:
-        """Return the oldest 1,000 queued messages without an inbox position, if the agent fetches its mail."""
-        return _first(await self.db.run("messages.unnumbered", agent=agent))
-
-    async def number(self, agent: str) -> None:
-        """Give inbox positions to the messages of `unnumbered`."""
-        ids = await self.unnumbered(agent)
-        places = [{"id": id, "place": place} for place, id in enumerate(ids, await self.give_places(agent, len(ids)))]
-        await self.db.run("messages.number", agent=agent, rows=places)
-
     async def give_back(self, agent: str, ids: Collection[str]) -> None:
         """Let fetched messages wait again. This costs no attempt."""
         await self.db.run("messages.give_back", agent=agent, ids=ids)
