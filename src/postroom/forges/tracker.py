@@ -66,9 +66,10 @@ class Tracker(ABC):
     async def issue(self, ref: Ref) -> Issue:
         """Return the current state. Raise Missing if the issue was deleted, or Moved if it was transferred."""
 
-    async def activities(self, ref: Ref, *, since: datetime = EPOCH) -> list[Activity]:
+    async def activities(self, ref: Ref) -> list[Activity]:
         """Return one issue's history, oldest first. Only `changes` can detect EDITED."""
-        return (await self._history(await self.issue(ref), since))[1]
+        _, activities = await self.thread(ref)
+        return activities
 
     async def thread(self, ref: Ref) -> tuple[Issue, list[Activity]]:
         """Return an issue and its whole history, oldest first. The issue is at least as new as the history."""

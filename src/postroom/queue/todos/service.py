@@ -108,21 +108,17 @@ class Todos:
         for each in results:
             each.todo = settled.get(each.todo.id, each.todo)
 
-    async def create(
-        self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None, event_id: str | None = None
-    ) -> list[Created]:
+    async def create(self, caller: Caller, new: Sequence[NewTodo], *, source: str | None = None) -> list[Created]:
         """Create todos in one transaction, and return them in order."""
-        return await self._fill_in(caller, await self._store_new(caller, new, source, event_id))
+        return await self._fill_in(caller, await self._store_new(caller, new, source))
 
     async def create_streamed(self, caller: Caller, new: Sequence[NewTodo]) -> Stream[Created]:
         """Do `create`, and leave the large data of its results to be loaded as they are read."""
-        created = await self._store_new(caller, new, source=None, event_id=None)
+        created = await self._store_new(caller, new, source=None)
         to_read = [each.todo.id if each.is_abridged or each.todo.linked else None for each in created]
         return self.chunks.stream(created, to_read, lambda chunk: self._fill_in(caller, chunk))
 
-    async def _store_new(
-        self, caller: Caller, new: Sequence[NewTodo], source: str | None, event_id: str | None
-    ) -> list[Created]:
+    async def _store_new(self, caller: Caller, new: Sequence[NewTodo], source: str | None) -> list[Created]:
         names = {todo.queue for todo in new}
         is_linked = any(todo.after or todo.plan or todo.revises for todo in new)
         if is_linked:
@@ -130,10 +126,7 @@ class Todos:
         await self.check_new(caller, new)
         await self.add_queues(names)
         self._resolve_assignees(new)
-        drafts = [
-            Draft(todo=todo, created_by=caller.name, source=source, event_id=event_id, repository=caller.repository)
-            for todo in new
-        ]
+        drafts = [Draft(todo=todo, created_by=caller.name, source=source, repository=caller.repository) for todo in new]
         if is_linked and (create_steps := self.create_steps):
             return await self.transaction(lambda tx: create_steps(tx, caller, drafts))
         created: list[Created] = []
