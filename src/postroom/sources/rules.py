@@ -127,9 +127,9 @@ def decide(
     words: Mapping[str, str],
     accounts: Sequence[str],
     *,
-    visible: Facts | None = None,
-    untrusted: str = "",
-    vetoes: Mapping[str, str] | None = None,
+    visible: Facts,
+    untrusted: str,
+    vetoes: Mapping[str, str],
 ) -> Decision:
     """Go through the rules. `words` has the source, its queue, the provider and the delivery's key.
 
@@ -146,12 +146,12 @@ def decide(
         if why := rule.mismatch(facts, accounts):
             decision.steps.append(f"{rule.name}: {why}")
             continue
-        if veto := (vetoes or {}).get(rule.name):
+        if veto := vetoes.get(rule.name):
             decision.steps.append(f"{rule.name}: {veto}")
             outcome = veto
             continue
         if not rule.drop:
-            decision.todos.append((rule.name, _make_todo(rule, visible or facts, words, trusted=not untrusted)))
+            decision.todos.append((rule.name, _make_todo(rule, visible, words, trusted=not untrusted)))
         decision.steps.append(f"{rule.name}: {'dropped' if rule.drop else 'todo'}")
         if not rule.goes_on:
             return decision

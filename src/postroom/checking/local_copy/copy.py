@@ -78,7 +78,7 @@ class LocalCopy:
         secrets: dict[str, str],
         on_progress: Callable[[str, str], None] = lambda *_: None,
         *,
-        templates: Templates | None = None,
+        templates: Templates,
         agent: str = "local",
         hosts: Sequence[str] = (),
         is_learning: bool = False,
@@ -90,7 +90,7 @@ class LocalCopy:
         confinement = self._surroundings.confinement
         origin = self.installed.origin
         relocation = self.workspace.relocation
-        templates = (templates or Templates()).map(relocation.in_text)
+        templates = templates.map(relocation.in_text)
         values = templates.choose_values(Path(sandbox.data), self._clone.folder, agent=agent, role="check")
         filled = templates.fill(values)
         self._remove_settings_files()  # a check that was killed has left its own values there

@@ -46,12 +46,9 @@ class _NoForge(NotFound):
     """A remote is a path, or its host has answered and is no forge."""
 
 
-def connect_repository(
-    folder: Path, options: Options, settings: Settings, dialog: Dialog, team: Team | None = None
-) -> Connected:
+def connect_repository(folder: Path, options: Options, settings: Settings, dialog: Dialog, team: Team) -> Connected:
     """Set up the repository around a folder; raise PostroomError. Nothing is changed before the user has agreed."""
     checkout = Checkout.find(folder, options.remote)
-    team = team or Team()
     try:
         if checkout.remote:
             try:

@@ -47,7 +47,7 @@ class Update(NamedTuple):
 class PullRequestWriter:
     """Opens and updates our pull requests, and stores them."""
 
-    def __init__(self, *, outbox: Outbox, connections: Connections, notifications: Notifications | None) -> None:
+    def __init__(self, *, outbox: Outbox, connections: Connections, notifications: Notifications) -> None:
         self._notifications = notifications
         self._todos = outbox.todos
         self._daemon = outbox.daemon
@@ -196,7 +196,7 @@ class PullRequestWriter:
         )
 
         async def record(tx: TodoTransaction) -> None:
-            if self._notifications and not await OwnPulls(tx).by_number(row.source, row.repository, row.number):
+            if not await OwnPulls(tx).by_number(row.source, row.repository, row.number):
                 await self._notifications.add(tx, [pull_notification(row, f"Pull request for {work.origin.name}")])
             await OwnPulls(tx).record(row)
             await IssueStore(tx, row.source).mark_handled(row, [head])

@@ -59,7 +59,7 @@ class Publisher:
         runners: Runners,
         connections: Connections,
         pusher: BranchPusher,
-        notifications: Notifications | None = None,
+        notifications: Notifications,
     ) -> None:
         self._pusher = Pusher(outbox=outbox, runners=runners, connections=connections, push_branch=pusher)
         self._writer = PullRequestWriter(outbox=outbox, connections=connections, notifications=notifications)

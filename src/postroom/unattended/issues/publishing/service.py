@@ -43,7 +43,7 @@ def register_handlers(
     pusher: BranchPusher,
     replies: Replies,
     waits: Waits,
-    notifications: Notifications | None = None,
+    notifications: Notifications,
 ) -> None:
     """Let this daemon perform the effects of its sources."""
     publisher = Publisher(
