@@ -26,9 +26,9 @@ from postroom.forges.model import (
     Ref,
     Repository,
 )
-from postroom.forges.tracker import BATCH, EPOCH, Tracker
+from postroom.forges.tracker import Tracker
 
-__all__ = ["BATCH", "EPOCH", "Forge", "login", "timestamp"]
+__all__ = ["Forge", "login", "timestamp"]
 
 
 class Forge(Tracker, CodeHost):

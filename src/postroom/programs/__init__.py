@@ -10,22 +10,12 @@ from pathlib import PurePath
 from postroom.known_programs import KNOWN_PROGRAMS
 from postroom.known_programs.record import Headless
 from postroom.programs.base import Program
-from postroom.programs.model import (
-    Account,
-    Denial,
-    EntryKind,
-    ProgramResult,
-    TranscriptEntry,
-    Trouble,
-    TroubleKind,
-    Usage,
-)
+from postroom.programs.model import Account, EntryKind, ProgramResult, TranscriptEntry, Trouble, TroubleKind, Usage
 from postroom.programs.parser import Parser
 from postroom.sandbox.model import Invocation
 
 __all__ = [
     "Account",
-    "Denial",
     "EntryKind",
     "Invocation",
     "Parser",

@@ -6,8 +6,6 @@ from pathlib import Path
 from postroom.checking.detect.api import find_candidates
 from postroom.checking.detect.model import Commands
 
-__all__ = ["Commands", "guess"]
-
 
 def guess(root: Path, directory: str = "", *, is_installed: Callable[[str], object] = lambda _: True) -> Commands:
     """Return the first candidate of a trial; by default, for a machine that has every tool."""

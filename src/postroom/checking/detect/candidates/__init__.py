@@ -5,11 +5,8 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 from postroom.checking.detect.candidates import compiled, node, python, ruby, tasks
-from postroom.checking.detect.candidates.compiled import CHECKS
 from postroom.checking.detect.candidates.folder import Folder
 from postroom.checking.detect.model import Commands
-
-__all__ = ["CHECKS", "ECOSYSTEMS", "find_candidates", "is_project", "language_of"]
 
 ECOSYSTEMS = {"node": node, "python": python, "ruby": ruby, "compiled": compiled}
 _MANIFESTS = [*tasks.FILES, *(name for ecosystem in ECOSYSTEMS.values() for name in ecosystem.MANIFESTS)]

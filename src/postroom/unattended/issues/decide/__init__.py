@@ -2,7 +2,6 @@
 
 from postroom.unattended.issues.decide.ending import is_left_to_finish, issue_withdrawal, pull_withdrawal, withdrawal
 from postroom.unattended.issues.decide.remarks import (
-    addresses_other,
     answer,
     approved_commit,
     is_feedback,
@@ -23,7 +22,6 @@ from postroom.unattended.issues.decide.repairs import (
 from postroom.unattended.issues.decide.starts import (
     current_label_activity,
     exceeds_open_pull_request_limit,
-    is_beginning,
     is_exempt_from_limit,
     is_over_daily_limit,
     is_repeat,
@@ -32,7 +30,6 @@ from postroom.unattended.issues.decide.starts import (
 )
 
 __all__ = [
-    "addresses_other",
     "answer",
     "approved_commit",
     "current_label_activity",
@@ -40,7 +37,6 @@ __all__ = [
     "exceeds_open_pull_request_limit",
     "failed_checks",
     "failures",
-    "is_beginning",
     "is_exempt_from_limit",
     "is_feedback",
     "is_healthy",

@@ -14,7 +14,7 @@ from postroom.core.folders import delete
 from postroom.git import generated, remotes
 from postroom.git.clone import Clone, Settings
 from postroom.git.copies import check_copy_paths
-from postroom.git.patches import DIFF_TIMEOUT_S, Diff, compare
+from postroom.git.patches import Diff, compare
 from postroom.git.repository import EncryptedRepository, GitError, Repository
 from postroom.sandbox import secret_files
 from postroom.unattended.runners.job import Inherited
@@ -22,7 +22,7 @@ from postroom.unattended.runners.workspaces import linked, recovery
 from postroom.unattended.runners.workspaces.building import AUTHOR, Prepared, WorkspaceBuilder
 from postroom.unattended.runners.workspaces.command_files import CommandFiles
 from postroom.unattended.runners.workspaces.diffs import MAX_DIFF_BYTES, commit_current_files, current_tree, diff
-from postroom.unattended.runners.workspaces.removal import TRASH, Removal
+from postroom.unattended.runners.workspaces.removal import Removal
 from postroom.unattended.runners.workspaces.replacement import KeptFiles
 from postroom.unattended.runners.workspaces.saving import Saved, Saver
 from postroom.unattended.runners.workspaces.setups import SetupRecords
@@ -30,18 +30,7 @@ from postroom.unattended.runners.workspaces.starting_point import StartingPointF
 from postroom.unattended.runners.workspaces.state import WorkspaceState
 from postroom.unattended.runners.workspaces.temporary_checkout import TemporaryCheckout
 
-__all__ = [
-    "DIFF_TIMEOUT_S",
-    "TRASH",
-    "Diff",
-    "GitError",
-    "Mounts",
-    "Prepared",
-    "Saved",
-    "Workspace",
-    "check_copy_paths",
-    "diff",
-]
+__all__ = ["Diff", "GitError", "Prepared", "Saved", "Workspace", "check_copy_paths", "diff"]
 
 METADATA = ".postroom"
 """Suffix of the folder beside a workspace that has its state and git directory."""
