@@ -3,7 +3,7 @@
 import shutil
 import sys
 
-from postroom.checking.change.verification import verify
+from checking.verifying import verify
 from postroom.checking.recipes.project import Project
 from postroom.checking.recipes.recipe import Recipe
 from postroom.checking.reporting.summary import MARKS, Summary

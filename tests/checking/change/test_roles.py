@@ -5,7 +5,7 @@ import sys
 import pytest
 
 from checking.coverage.project import COVERAGE_PY, Shop
-from postroom.checking.change.verification import verify
+from checking.verifying import verify
 from postroom.checking.evidence.changes import Changes
 from postroom.checking.recipes.project import Project
 from postroom.checking.recipes.recipe import Recipe

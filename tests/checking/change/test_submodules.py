@@ -2,7 +2,7 @@
 
 import pytest
 
-from postroom.checking.change.verification import verify
+from checking.verifying import verify
 from postroom.checking.recipes.project import Project
 from postroom.checking.recipes.recipe import Recipe
 from postroom.sandbox.config import SandboxConfig

@@ -7,8 +7,8 @@ import sys
 import psutil
 import pytest
 
+from checking.verifying import verify
 from postroom.checking.change import alongside
-from postroom.checking.change.verification import verify
 from postroom.checking.recipes.project import Project
 from postroom.checking.recipes.recipe import Recipe
 from postroom.sandbox.config import Environment, SandboxConfig

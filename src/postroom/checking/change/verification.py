@@ -1,13 +1,11 @@
 """Check a change between two commits of a repository, without a daemon, a runner or an agent program."""
 
-import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
 from postroom.checking.change.check import ChangeToCheck, CheckedChange, check_change, merge_change
-from postroom.checking.change.report import ChangeReport
 from postroom.checking.execution.results import Results
 from postroom.checking.execution.verifier import Verifier
 from postroom.checking.findings import Base
@@ -30,43 +28,6 @@ from postroom.sandbox.shell import Shell
 from postroom.sandbox.wrapper import SHARED_SOCKET
 
 
-def verify(
-    config: SandboxConfig,
-    *,
-    base: str | Base,
-    head: str,
-    merge: bool = False,
-    recipe: Recipe | None = None,
-    environment: Environment | None = None,
-    log: Log | None = None,
-    quarantine: str = "",
-) -> ChangeReport:
-    """Check the revision `head` in a clean checkout, and compare it with the commit where it forks from `base`.
-
-    With `merge`, check its merge into `base` instead, and compare that with the tip of `base`, or raise MergeConflict.
-
-    With the name of a `quarantine`, such as its branch, the change gets what a fork's code gets, and its setup serves
-    only later calls with that name.
-
-    The recipe defaults to the base's `.postroom.toml`, and the variables to those of this process. The repository's
-    branches, index and files stay as they are. Raise OSError with the reason if the change cannot be checked.
-    """
-    environment = environment or Environment(variables=dict(os.environ), secrets={})
-    with open_change(
-        config,
-        base=base,
-        head=head,
-        merge=merge,
-        recipe=recipe,
-        environment=environment,
-        log=log or Log(),
-        quarantine=quarantine,
-    ) as checked:
-        if unmet := checked.verification.unmet:
-            raise Unavailable(unmet.reason)
-        return checked.examine().report()
-
-
 @contextmanager
 def open_change(
     config: SandboxConfig,
@@ -79,7 +40,17 @@ def open_change(
     log: Log,
     quarantine: str,
 ) -> Iterator[CheckedChange]:
-    """Run the checks as `verify` does, and yield their results while the workspace is still locked."""
+    """Check the revision `head` in a clean checkout, and yield the results while the workspace is still locked.
+
+    It is compared with the commit where it forks from `base`. With `merge`, check its merge into `base` instead, and
+    compare that with the tip of `base`, or raise MergeConflict.
+
+    With the name of a `quarantine`, such as its branch, the change gets what a fork's code gets, and its setup serves
+    only later calls with that name.
+
+    The recipe defaults to the base's `.postroom.toml`. The repository's branches, index and files stay as they are.
+    Raise OSError with the reason if the change cannot be checked.
+    """
     git = Repository(config.repository, **environment.fetch_variables)
     base_commit, base = base if isinstance(base, Base) else (_resolve(git, base), base)
     commit = _resolve(git, head)
