@@ -23,12 +23,11 @@ class TodoChanges:
         """Cancel an unfinished todo."""
         return await self._report(await self.tx.run("todos.cancel", ids=[id], note=note, created_by=None))
 
-    async def cancel_all(self, ids: Collection[str], *, note: str, created_by: str | None) -> bool:
+    async def cancel_all(self, ids: Collection[str], *, note: str, created_by: str | None) -> None:
         """Cancel the unfinished ones among these todos; with `created_by`, only that agent's."""
         changed = await self.tx.run("todos.cancel", ids=ids, note=note, created_by=created_by)
         self.tx.settled += changed
         await self.transitions.report_rows(self.tx, changed)
-        return bool(changed)
 
     async def complete(self, completion: Completion) -> bool:
         """Complete a todo with its verdict."""
@@ -112,11 +111,10 @@ class TodoChanges:
         changed = await self.tx.run("blocking.yield_turn", subject=todo.thread, successor_id=successor_id)
         return await self._report(changed, is_transition=False)
 
-    async def set_merge_state(self, ids: Collection[str], state: MergeState | None) -> bool:
+    async def set_merge_state(self, ids: Collection[str], state: MergeState | None) -> None:
         """Record what became of these todos' pull request. Set `open` no later than in the completing transaction."""
         changed = await self.tx.run("dependencies.set_merge_state", ids=ids, merge_state=state)
         await self.transitions.settle(self.tx, [id for (id,) in changed])
-        return bool(changed)
 
     async def _report_ending(self, changed: list[Row], outcome: Outcome) -> bool:
         metrics.ended((queue, outcome.outcome) for _, queue, *_ in changed)

@@ -324,10 +324,10 @@ class TodoStore:
         values = {**vars(changes), "payload": None if changes.payload is None else _json(changes.payload)}
         return bool(await self.db.run("todos.update", id=id, updated_at=updated_at, **values))
 
-    async def set_requirements(self, id: str, *, old: Sequence[Requirement], new: Sequence[Requirement]) -> bool:
+    async def set_requirements(self, id: str, *, old: Sequence[Requirement], new: Sequence[Requirement]) -> None:
         """Replace the requirements of a todo that is not done, unless somebody else just has."""
         values = {"old": dump_requirements(old), "new": dump_requirements(new)}
-        return bool(await self.db.run("todos.set_requirements", id=id, **values))
+        await self.db.run("todos.set_requirements", id=id, **values)
 
     async def load(self, ids: Collection[str]) -> list[Todo]:
         """Return whole todos, oldest first."""
