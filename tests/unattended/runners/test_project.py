@@ -96,7 +96,7 @@ async def test_after_a_refused_command_the_check_decides(rig):
     report = wording.report(
         "", todo=await rig.post.app.state.services.todos.get(DAEMON, run.todo_id), runs=[run], commit=""
     )
-    assert "refused `Bash(ruff check)`" in report.text
+    assert "denied access to `Bash(ruff check)`" in report.text
 
 
 @on_sqlite

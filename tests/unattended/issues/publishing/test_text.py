@@ -59,10 +59,10 @@ def test_chromiums_own_hosts_are_named_apart_and_only_with_a_sign_of_chromium():
         return evidence.block([run], commit="abc", base="main").split("<details>")
 
     shown, folded = split("accounts.google.com", "api.stripe.com", "update.googleapis.com")
-    assert "refused `api.stripe.com`" in shown
+    assert "denied access to `api.stripe.com`" in shown
     assert "google" not in shown
     assert "Chromium calls by itself: `accounts.google.com`, `update.googleapis.com`" in folded
-    assert "refused `accounts.google.com`" in split("accounts.google.com")[0]
+    assert "denied access to `accounts.google.com`" in split("accounts.google.com")[0]
 
 
 def test_a_description_adds_up_the_cost_of_all_attempts_and_shortens_a_long_summary():
