@@ -100,7 +100,8 @@ def show_todo(todo: Todo, work: dict[str, Any] | None = None) -> None:
         blocks += draw_work(each)
     blocks += [output.clean(f"  ⚠️ {warning}") for warning in todo.get("warnings", ())]
     if todo.get("merge_command") and todo["state"] != "done":
-        blocks.append(f"  to merge their work\n{output.indent(todo['merge_command'])}")
+        place = output.clean(f", in the folder of {todo['owner']}") if todo["state"] == "claimed" else ""
+        blocks.append(f"  to merge their work{place}\n{output.indent(todo['merge_command'])}")
     if check := todo.get("check"):
         duration = f" (one run takes about {check['usual_s']:g} s)" if check["usual_s"] else ""
         blocks.append(f"  `todo complete` runs the check{duration}\n{output.indent(check['command'])}")

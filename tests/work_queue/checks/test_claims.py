@@ -54,7 +54,6 @@ async def test_an_agent_that_was_restarted_during_its_check_gets_its_proposal_an
     assert claimed["plan_title"] == "Gift cards"
     assert "git switch -c gift-cards-aaaa && git merge" in claimed.merge_command
     assert (await bob.client.get(merge)).merge_command == claimed.merge_command
-    assert (await ann.client.get(merge)).merge_command is None
 
 
 async def test_a_short_claim_names_old_failures_once_and_keeps_warnings(ann, person):

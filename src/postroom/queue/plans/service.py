@@ -271,8 +271,6 @@ class StepBriefing:
             todo.merge_command = None
             plan = await _plan_of(self._store, caller, todo.id)
             todo.plan_title = plan.title if plan and plan.trusted else None
-            if todo.state == "claimed" and todo.owner != caller.name:  # the merge belongs in its holder's folder
-                return
             title = todo.plan_title or (todo.title if todo.trusted else "")
             command = await asyncio.to_thread(self._write_merge_command, caller.checkout, commits, title)
             todo.merge_command = command or None
