@@ -76,11 +76,16 @@ def test_an_agent_that_was_sent_to_merge_is_also_told_what_its_merge_has_lost(te
     assert lead.complete(merge)["verdict"] == "incomplete"
 
 
-def test_the_result_of_a_failed_step_is_not_quoted_as_its_reason_for_lost_work(team):
+@pytest.mark.parametrize("was_sent_back", [False, True])
+def test_the_result_of_a_failed_step_is_not_quoted_as_its_reason_for_lost_work(team, was_sent_back):
     ann = team.start("ann")
     _, tax, undo = team.plan(tax=[], undo=["tax"])
     do_step(ann, tax, feature("tax"))
     ann.claim(undo)
+    if was_sent_back:  # for another topic
+        ann.do(f"{BREAK}; echo 'del Cart.test_total' >> test_cart.py; {COMMIT}")
+        assert "say why in the result" in ann.is_sent_back(undo)
+        ann.do("git reset -q --hard HEAD~")
     ann.do(f"git revert --no-edit HEAD; {BREAK}; {COMMIT}")
     assert ann.attempt(f"postroom todo complete {undo} --result 'Did it'").code
     warnings = "\n".join(team.show(undo)["work"]["warnings"])

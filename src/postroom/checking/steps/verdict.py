@@ -74,8 +74,11 @@ def judge_step(step: Step, result: StepResult, completion: Completion) -> Judgem
             return refusal
 
     reason = on_one_line(completion.result)
-    if is_refused and not (completion.is_final or completion.told):
-        reason = ""  # the failure comes first, so the agent has not yet been asked about anything that is lost
+    if is_refused and not completion.is_final:
+        # A failure is sent back first, so the result answers only what the agent was asked before.
+        unasked = [loss.describe() for loss in list_untold(losses, completion)]
+        unasked += [topic for topic in list_reasons(result.lost_tests) if topic not in completion.told]
+        reasons = dict.fromkeys(unasked, "") | reasons
     add_reason = partial(lost_tests.add_reason, result=reason, earlier=reasons)
     kinds = {finding.kind for finding in result.lost_tests}
     findings = [add_reason(finding) if finding.kind in kinds else finding for finding in result.findings]
