@@ -26,6 +26,7 @@ import postgres
 from interface import list_interface, select_documented
 from postroom.client import Client
 from postroom.core.settings import Settings
+from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.server.app import create_app
 from processes import client, serve
 from release.browser import sign_in
@@ -35,6 +36,8 @@ ROOT = Path(__file__).resolve().parents[1]
 TEXT = 'Grüße, 日本語 🎉 it\'s "100%" \\ <b>'
 STEERING = "Please fix the footer too"
 SETTINGS = """\
+format = 2
+
 [[source]]
 name = "github"
 provider = "github"
@@ -47,6 +50,18 @@ queues = ["automatic"]
 program = "sh"
 arguments = ["-c", "cat >/dev/null; echo fixed | tee fix.txt"]
 repository = "~/shop"
+
+[[runner]]
+name = "payer"
+sandbox = false
+queues = ["paid"]
+program = "/tmp/postroom-fixture/claude"
+repository = "~/shop"
+"""
+PAYING_AGENT = """\
+#!/bin/sh
+cat >/dev/null
+echo '{"type": "result", "result": "Done", "is_error": false, "session_id": "1", "total_cost_usd": 0.25}'
 """
 
 
@@ -69,6 +84,9 @@ async def store_todos(admin: Client, anna: Client) -> dict[str, str]:
     await create("exhausted", max_attempts=1)
     await create("paused", "deploys")
     await create("run", "automatic")
+    await create("retried", "retries", max_attempts=1)
+    await create("prefetched", "prefetches")
+    await create("paid", "paid", subject="shop#1")
     for label in ("claimed", "released", "retrying", "refused", "cancelled", "done"):
         await create(label)
     await attempt("claimed")
@@ -78,6 +96,9 @@ async def store_todos(admin: Client, anna: Client) -> dict[str, str]:
     await attempt("exhausted", "fail", note="broken")
     await attempt("refused", "fail", note="impossible", retry=False)
     await attempt("done", "complete", result={"text": TEXT})
+    await attempt("retried", "fail", note="broken")
+    await admin.request("POST", f"/v1/todos/{ids['retried']}/retry")
+    await anna.request("POST", "/v1/todos/claim", {"queues": ["prefetches"], "lease_s": 3600, "prefetch": True})
     await admin.request("POST", f"/v1/todos/{ids['cancelled']}/cancel", {"reason": "obsolete"})
     await admin.request("PATCH", "/v1/queues/deploys", {"paused": True, "max_running": 2, "lease_s": 90})
     return ids
@@ -116,6 +137,28 @@ async def store_planned_work(admin: Client, todos: dict[str, str]) -> list[str]:
     return [f"/v1/plans/{plan.id}", "/v1/schedules/leap", "/v1/reservations"]
 
 
+async def store_revised_task(admin: Client, anna: Client, todos: dict[str, str]) -> str:
+    """Store a team's task with a pull request and a revision, and return the id of its plan."""
+    start = {"directory": "/home/anna/shop", "repository": "example.com/acme/shop", "commit": 40 * "a"}
+    step = {"ref": "task", "title": TEXT}
+    new = {"title": TEXT, "queue": "team", "task": TEXT, "requirements": [TEXT], "steps": [step]}
+    plan = await admin.request("POST", "/v1/plans", new | {"start": start | {"target": "main", "remote": "origin"}})
+    todos["task"] = plan["steps"][0]["id"]
+    claimed = await anna.request("POST", f"/v1/todos/{todos['task']}/claim", {})
+    await anna.request("POST", f"/v1/todos/{todos['task']}/complete", {"lease_id": claimed["lease_id"]})
+
+    pull = {"url": "https://example.com/acme/shop/pulls/1", "forge": "gitea", "forge_url": "https://example.com"}
+    pull |= {"repository": "acme/shop", "number": 1, "state": "open", "branch": "cards", "step": todos["task"]}
+    path = f"/v1/plans/{plan['id']}/pull-request"
+    response = await admin.http.put(path, json=pull, headers={VERSION_HEADER: VERSION})  # an internal route
+    response.raise_for_status()
+    step = {"title": "revision", "queue": "team", "revises": "task"}
+    revision = {"steps": [step], "feedback": {"handled": ["comment:1"], "rounds": 1}}
+    revised = await admin.request("POST", f"/v1/plans/{plan['id']}/steps", revision)
+    todos["revision"] = revised["steps"][-1]["id"]
+    return plan["id"]
+
+
 async def wait_for_run(admin: Client, todo: str) -> str:
     """Return the id of a todo's run once it has ended."""
 
@@ -148,18 +191,23 @@ async def store_steering(admin: Client, data: Path, run: str) -> str:
 
 
 async def store_checked_work(admin: Client, data: Path) -> tuple[str, str]:
-    """Let a script do a plan of one step under `postroom run --check`, and return the ids of the plan and the step."""
+    """Let a script do a plan of one step under `postroom run --check`, and return the ids of the plan and the step.
+
+    The step is sent back once, since it names no test for its requirement.
+    """
     clone = Path.home() / f"cards-{data.name}"
     await asyncio.to_thread(subprocess.run, ["git", "clone", "-q", Path.home() / "shop", clone], check=True, timeout=60)
     file = Path.home() / "cards.json"
-    file.write_text(json.dumps({"title": "Cards", "queue": "cards", "steps": [{"title": TEXT, "assignee": "carol"}]}))
+    step = {"title": TEXT, "assignee": "carol", "requirements": [TEXT]}
+    file.write_text(json.dumps({"title": "Cards", "queue": "cards", "steps": [step]}))
     await asyncio.to_thread(run_postroom, data, "plan", "import", file, folder=clone)  # the plan stores its origin
     plan = (await admin.request("GET", "/v1/plans"))["plans"][0]
     todo = (await admin.list_todos()).todos[0]
     postroom = shlex.join([sys.executable, "-m", "postroom"])
     commit = "git -c user.name=test -c user.email=test@example.com commit -qm cards"
     steps = [f"{postroom} todo claim {todo.id}", "echo cards > cards.txt", "git add .", commit]
-    steps.append(f"{postroom} todo complete {todo.id}")
+    steps.append(f"! {postroom} todo complete {todo.id}")
+    steps.append(f"{postroom} todo complete {todo.id} --test '1=none: it is only a file'")
     options = ["--name", "carol", "--queue", "cards", "--check", "test -f cards.txt"]
     await asyncio.to_thread(run_postroom, data, "run", *options, "--", "sh", "-c", " && ".join(steps), folder=clone)
     shutil.rmtree(clone)  # the daemon would read the agent's branch there, and the tests lack the folder
@@ -175,6 +223,7 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
         todos["webhook"] = event["todos"][0]
         await admin.http.post("/hooks/github", json={"unsigned": True})
         run = await wait_for_run(admin, todos["run"])
+        await wait_for_run(admin, todos["paid"])
         todos["taken"] = await store_take(admin, data, run)
         todos["steered"] = await store_steering(admin, data, run)
         checked_plan, todos["checked"] = await store_checked_work(admin, data)
@@ -184,6 +233,7 @@ async def store_samples(data: Path, issues: dict[str, str]) -> dict[str, Any]:
         paths = [
             "/v1/invitations",
             f"/v1/plans/{checked_plan}",
+            f"/v1/plans/{await store_revised_task(admin, anna, todos)}",
             *await store_planned_work(admin, todos),
             *(f"/v1/{name}" for name in ("agents", "events", "issues", "queues", "refusals", "runs", "tokens")),
             *(f"/v1/todos/{id}" for id in todos.values()),
@@ -233,7 +283,7 @@ def record(engine: str, home: Path, output: Path, **environment: str) -> Path:
     run_postroom(data, "restore", "--replace", backup, **environment)  # the database remembers that
     with serve(data, **environment) as daemon:
         if engine == "sqlite":
-            asyncio.run(write_interface(data, output.parent / "interface.txt"))
+            asyncio.run(write_interface(data, ROOT / "tests/release/interface.txt"))
         expected = asyncio.run(store_samples(data, issues))
         daemon.terminate()
         daemon.wait(60)
@@ -281,6 +331,8 @@ def main() -> None:
         sys.exit(f"{target} exists, and the fixtures of a release never change. Raise the version first.")
     with neutral_home() as home, postgres.serve_postgres() as url:
         (output := home / "output").mkdir()
+        (home / "claude").write_text(PAYING_AGENT)
+        (home / "claude").chmod(0o700)
         git = "git init -q shop && git -C shop -c user.name=test -c user.email=test@example.com commit -qm first"
         subprocess.run(f"{git} --allow-empty", shell=True, cwd=home, check=True, timeout=60)
 

@@ -72,7 +72,7 @@ def write_settings(data: Path, clone: Path, hosted: Hosted, project: Tracked, te
     designer["preview"] = {"command": "node serve.js", "port": 8000}
     helper = {"name": "helper", "queues": ["issues"], "arguments": ["-c", "cat >/dev/null; echo help | tee help.txt"]}
     tables = {"source": [source | forge, source | tracker], "runner": [runner | designer, runner | helper]}
-    limits = {"daily_budget_usd": 50, "issue_budget_usd": 10}
+    limits = {"format": 2, "daily_budget_usd": 50, "issue_budget_usd": 10}
     (data / "postroom.toml").write_text(tomlkit.dumps(limits | tables))
 
 
