@@ -157,6 +157,22 @@ def test_a_plan_from_before_the_upgrade_goes_on_where_it_is(team):
     assert result_of(team, plan)["text"].startswith("Tested: agent/ann")
 
 
+def test_a_plan_from_before_the_upgrade_gets_no_commit_of_a_later_task(team):
+    ann = team.start_member("ann")
+    old, tax, docs = team.plan("--key", "1", tax=[], docs=["tax"])
+    with closing(sqlite3.connect(team.data / "postroom.db")) as database, database:
+        database.execute("update plans set start = ''")
+    do_step(ann, tax, feature("tax"))
+    _, fee = team.plan("--key", "2", fee=[])
+    do_step(ann, fee, feature("fee"))
+
+    do_step(ann, docs, f"echo Shop > README.md; {COMMIT}")
+
+    result = result_of(team, old)
+    assert result["status"] == "tested"
+    assert files_of(team, result["commit"]) == {"test_tax.py", "README.md"}
+
+
 def test_the_worktree_of_a_plain_run_is_never_moved(team):
     ann = team.start("ann", "--worktree")
     _, tax = team.plan("--key", "1", tax=[])

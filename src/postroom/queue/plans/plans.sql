@@ -65,7 +65,7 @@ where id = :id;
 
 -- name: set_start
 update plans set start = :start
-where id = :id and start is null;
+where id = :id and coalesce(start, '') = '';
 
 -- name: move_plans
 update plans set start = replace(start, :old, :new), checkout = replace(checkout, :old, :new)

@@ -36,11 +36,11 @@ class ClaimHandler:
         # Move a team member's worktree to the step's plan, and read the files.
         try:
             folder = self._find_folder(request.directory)
-            request = self._membership.add_start(request, folder)
+            log = ClaimLog(Path(self._launch.sandbox.data), folder.root)
+            request = self._membership.add_start(request, folder, log.read())
             if refusal := self._membership.find_refusal(request, folder):
                 self._connection.record_start(request.id, replace(folder.read_files(), refusal=refusal))
                 return
-            log = ClaimLog(Path(self._launch.sandbox.data), folder.root)
             folder.fetch_predecessors(request)  # so that they can be merged
             arrival = self._membership.enter(request, folder, log.read())
             start = replace(folder.read_files(), warnings=arrival.warnings if arrival else [])

@@ -47,9 +47,13 @@ class Membership:
             return None
         return PlanWorktree(folder.root, request, self._launch.templates.secrets)
 
-    def add_start(self, request: CheckRequest, folder: AgentFolder) -> CheckRequest:
+    def add_start(self, request: CheckRequest, folder: AgentFolder, claims: Sequence[Claim]) -> CheckRequest:
         """Fix the start of a plan that `team start` has not made, by the branch of the user's clone."""
-        if not (self._is_own(folder) and request.awaits_start and request.plan_id):
+        if request.plan_start or not (self._is_own(folder) and request.plan_id):
+            return request
+        # A plan from before release 0.10 goes on where the worktree is, unless that has another plan's commits by now.
+        has_moved = any(claim.plan_id for claim in claims)
+        if not (request.awaits_start or has_moved):
             return request
         clone = Repository(self._launch.confinement.clone)
         origin = request.origin
