@@ -9,6 +9,7 @@ import psutil
 import pytest
 
 from patience import PATIENCE_S
+from postroom.core.version import VERSION
 from processes import wait_until
 from terminal.checker.support import CHECK, make_shop
 from terminal.team.office import STANDINS
@@ -60,7 +61,7 @@ def test_one_command_restores_the_team_and_its_conversations_after_a_crash(offic
     wait_until(lambda: len(office.prompts("ann")) == 2)
 
 
-@pytest.mark.parametrize("loss", ["deleted", "refused"])
+@pytest.mark.parametrize("loss", ["deleted", "refused", "upgraded"])
 def test_agents_without_their_conversations_are_told_where_they_stood(office, loss):
     office.start("Add gift cards")
     office.hears_task()
@@ -68,6 +69,9 @@ def test_agents_without_their_conversations_are_told_where_they_stood(office, lo
     assert "Stopped lead, ann, bob." in office.run("team", "stop")
     if loss == "deleted":
         shutil.rmtree(office.home / ".claude/projects")
+    elif loss == "upgraded":
+        [record] = office.data.glob("teams/*.json")
+        record.write_text(record.read_text().replace(f'"{VERSION}"', '"0.9.0"'))
     else:
         (office.home / "refuses-resume").touch()
 

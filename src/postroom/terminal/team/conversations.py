@@ -52,14 +52,14 @@ def _read_records(file: Path, parser: Parser, spans: Sequence[tuple[float, float
                 parser.read_record(record, "")
 
 
-def find_resume_command(command: Sequence[str], worktree: Path) -> list[str] | None:
-    """Return the command with which the program returns to its conversation in this worktree, if there is one."""
+def find_resume_command(command: Sequence[str], worktree: Path, *, since: float) -> list[str] | None:
+    """Return the command that resumes the program's conversation in this worktree, if one was active `since` then."""
     program = Path(command[0]).name
     if program not in _LISTERS:
         return None
     made_at = (worktree / ".git").stat().st_mtime  # an earlier worktree may have had the same path
     try:
-        for conversation in _LISTERS[program](command[0], worktree, made_at):
+        for conversation in _LISTERS[program](command[0], worktree, max(since, made_at)):
             if Path(conversation.directory).is_relative_to(worktree):
                 return [command[0], *program_for(program).resume_options(conversation.id), *command[1:]]
     except (OSError, subprocess.SubprocessError, ValueError, LookupError, TypeError) as error:

@@ -60,6 +60,10 @@ class Member:
     """The id of its program's process, once it has been started."""
     unbriefed: Conversation | None = None
     """It was started, and has yet to be told where it stands."""
+    version: str = ""
+    """The version of Postroom that has last started it."""
+    upgraded_at: float = 0
+    """When that version changed. Earlier conversations keep the old tools and skill, so they are not resumed."""
 
 
 @dataclass(kw_only=True)

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from postroom.core.console import say, warn
 from postroom.core.process import find_process, read_process
+from postroom.core.version import VERSION
 from postroom.git.repository import Repository
 from postroom.terminal.checker.launch.start import MEMBER_VARIABLE
 from postroom.terminal.team import briefing
@@ -73,6 +74,10 @@ class TeamStart:
         report.running = self._find_running()
         missing = [member for member in self._members.values() if member.name not in report.running]
         end_programs([member.process for member in missing])  # one may have outlived its pane
+        for member in missing:
+            if member.process and member.version != VERSION:
+                member.upgraded_at = time.time()
+            member.version = VERSION
         with ThreadPoolExecutor() as threads:
             resume_commands = list(threads.map(self._find_resume_command, missing))
         self._launch(dict(zip((member.name for member in missing), resume_commands, strict=True)))
@@ -107,7 +112,9 @@ class TeamStart:
 
     def _find_resume_command(self, member: Member) -> list[str] | None:
         worktree = self._find_worktree(member)
-        return find_resume_command(self._commands[member.name], worktree) if worktree else None
+        if not worktree:
+            return None
+        return find_resume_command(self._commands[member.name], worktree, since=member.upgraded_at)
 
     def _launch(self, resume_commands: dict[str, list[str] | None]) -> None:
         """Start these members, each with its conversation if there is a command for that."""
