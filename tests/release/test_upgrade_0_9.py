@@ -167,7 +167,12 @@ def test_its_daemon_gets_no_launch_and_no_run_until_it_is_restarted(installation
 
     installation.upgrade()
 
-    for command in ("run --name ann --worktree --check true -- true", "run -- true", "plan publish"):
+    for command in (
+        "run --name ann --worktree --check true -- true",
+        "run -- true",
+        "plan publish",
+        "serve --background",
+    ):
         refusal = run(f"postroom {command}", code=1)
         assert f"the daemon runs Postroom 0.9.0, but this command is Postroom {VERSION}; restart the daemon" in refusal
     assert "agent/ann" not in run("git branch")
