@@ -88,6 +88,11 @@ async def test_a_remote_server_gets_the_users_header(bridged, transport):
             "refused `initialize`. Either its URL is wrong, or it speaks "
             "only MCP 2026-07-28 or later, which is unsupported",
         ),
+        (
+            """read a; read b; echo '{"jsonrpc": "2.0", "id": 1, "error": {"code": -32022}}'"""
+            """; echo '{"jsonrpc": "2.0", "id": 7, "result": {}}'""",
+            "ended during a call",
+        ),
         ("yes", "was stopped, because it sent more than 100 lines or 256 MiB"),
         ("yes >&2", "was stopped, because it sent more than 100 lines or 256 MiB"),
         ("cat /dev/zero", "was stopped, because it sent a message of more than 16 MiB"),

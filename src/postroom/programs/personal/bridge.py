@@ -235,6 +235,7 @@ class _Connection:
     def _note_answer(self, message: Event) -> None:
         if "result" in message.members:
             self._has_answered = True
+            self._has_refused_handshake = False  # the client has gone on without one, as the newest protocol allows
         if not message["method"]:
             self._open_calls.discard(repr(message["id"].value))
             if self._handshake_id is not None and message["id"].value == self._handshake_id:
