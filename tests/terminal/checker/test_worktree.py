@@ -49,6 +49,15 @@ def test_submodules_are_real_checkouts_with_their_builds_and_remotes(each_git, c
     assert sh(clone, "git status --porcelain") == ""
 
 
+def test_an_environment_that_the_project_does_not_ignore_is_copied_and_cannot_be_added_by_accident(tmp_path):
+    clone = make_repository(tmp_path)
+    sh(clone, "mkdir venv node_modules; touch venv/pyvenv.cfg node_modules/six.js")
+    folder = provide(clone)
+    assert (folder / "venv/pyvenv.cfg").exists()
+    assert sh(folder, "git add -A; git status --porcelain") == ""
+    assert not (clone / "venv/.gitignore").exists()
+
+
 def test_a_submodule_that_the_user_has_moved_is_updated_without_the_network(each_git, clone):
     folder = provide(clone)
     sh(clone, MOVE_LIBRARY)

@@ -3,7 +3,7 @@
 import os
 import shutil
 import stat
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from pathlib import Path
 
@@ -13,6 +13,7 @@ from postroom.core.folders import delete
 from postroom.core.text import some_of
 from postroom.errors import Conflict
 from postroom.git.borrowing import find_keys
+from postroom.git.generated import is_environment
 from postroom.git.repository import GitError, Repository
 from postroom.git.worktree_submodules import check_out_submodules
 from postroom.provisioning.installed import copy_installed, list_ignored, list_installed
@@ -180,10 +181,20 @@ def _copy_environment(
             _restrict_access(worktree.folder / folder, like=origin / folder)
     relocation = Relocation({clone.folder, installed.origin}, worktree.folder, installed.followed)
     copy_installed(installed, relocation, worktree.folder)
+    _ignore_environments(worktree, installed.tops)
     record_copy(worktree, installed.tops)
     (worktree.own_git_dir / UNFINISHED_FILE).unlink()
     if installed.left_out:
         say(f"Not copied into the worktree: {some_of(installed.left_out)}")
+
+
+def _ignore_environments(worktree: Repository, paths: Iterable[str]) -> None:
+    """Keep `git add -A` from committing a copied `.venv` or `node_modules` that the project does not ignore."""
+    untracked = set(worktree.records("ls-files", "--others", "--directory", "--exclude-standard"))
+    for path in paths:
+        file = worktree.folder / path / ".gitignore"
+        if f"{path}/" in untracked and is_environment(file.parent) and not os.path.lexists(file):
+            file.write_text("*\n")
 
 
 def _list_ignored_in(git: Repository, submodules: list[str]) -> list[str]:
