@@ -44,7 +44,7 @@ NOT_CHECKED = "Not checked: {check} needs packages from {registries}, and a fork
 WORDS: dict[Kind, tuple[Level, str]] = {
     "merged": ("note", "The change was checked as merged into {base} at {commit}"),
     "clean_checkout": ("note", "The checks ran in a clean checkout"),
-    "installed_environment": ("note", "The checks ran with your installed environment"),
+    "installed_environment": ("note", "The checks ran with the installed environment"),
     "installed_may_be_old": ("note", "Nothing was installed for the changed {paths}"),
     "build_may_be_old": (
         "warning",

@@ -226,7 +226,8 @@ def _warn_of_problems(record: Team) -> None:
     """By now, the lead's checker may have found that the command gives no verdict."""
     for problem in ask_daemon("GET", "/v1/status")["problems"]:
         if problem["kind"] == "agent" and problem["name"] == record.lead.name:
-            warn(output.clean(f"{problem['what']}: {problem['why']}. To fix it, {problem['fix']}."))
+            why = problem["why"] if problem["why"].endswith(("?", ".")) else f"{problem['why']}."
+            warn(output.clean(f"{problem['what']}: {why} To fix it, {problem['fix']}."))
 
 
 def _describe(report: StartReport) -> list[str]:

@@ -86,7 +86,7 @@ def test_uncommitted_work_is_checked_with_the_manifests_command_and_the_clone_st
     assert "python3 -m unittest" in result.stderr
     assert "shop/.venv/bin/python3" in result.stderr
     head = sh(clone, "git rev-parse HEAD")[:7]
-    assert f"at {head} plus uncommitted work, with your installed environment" in result.stdout
+    assert f"at {head} plus uncommitted work, with the installed environment" in result.stdout
     assert PROOF in result.stdout
     assert "Tests cover 1 of 1 changed line" in result.stdout
     assert digest_of(clone) == before

@@ -61,7 +61,7 @@ class Summary:
             elif finding.kind == "clean_checkout":
                 heading += ", in a clean checkout"
             elif finding.kind == "installed_environment":
-                heading += ", with your installed environment"
+                heading += ", with the installed environment"
         return heading
 
     @property
