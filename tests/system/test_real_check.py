@@ -135,11 +135,11 @@ def test_without_a_check_there_is_no_verify_tool(user, program):
 
 @pytest.mark.parametrize("program", ["claude", "codex"])
 def test_a_slow_check_ends_the_turn_and_only_a_failure_wakes_the_agent(user, program):
-    gate = user.folder / "gate"
+    gate = user.folder / "gate"  # a check in the sandbox would not see it
     user.model.script = [CLAIM, shell(program, f"{TAX}; {BREAK}"), COMPLETE, "I will wait."]
     user.model.script += [shell(program, f"{FIX}; rm {gate}"), COMPLETE, "I will wait again."]
     user.ask("todo create inbox Tax")
-    pane = start(user, program, f"--check 'until test -e {gate}; do sleep 0.1; done; {CHECK}'")
+    pane = start(user, program, f"--no-sandbox --check 'until test -e {gate}; do sleep 0.1; done; {CHECK}'")
 
     assert "still being checked" in answer_to(user, 2)
     wait_until_idle(user)

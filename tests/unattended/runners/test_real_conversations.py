@@ -63,8 +63,7 @@ async def test_a_conversation_that_release_0_7_began_is_resumed(site):
         await site.boss.request("POST", f"/v1/todos/{todo['id']}/follow-up", {"text": "Fill it up"})
         _, second = await site.ended(2)
     assert second["session"] == first["session"]
-    no_price = "A turn has reported no cost, so the budgets in dollars do not count it."
-    assert second["warnings"] == ([] if site.program == "claude" else [no_price])  # the model is a stand-in
+    assert second["warnings"] == []
     assert site.cart(second) == "full"
 
 

@@ -84,6 +84,8 @@ class Site:
             runs = await self.boss.request("GET", "/v1/runs")
         run = runs[-number]
         print(run, *self.transcript(run), sep="\n")
+        if self.program != "claude":  # only Claude Code reports a cost for the stand-in model
+            run["warnings"] = [warning for warning in run["warnings"] if "has reported no cost" not in warning]
         return await self.boss.get(run["todo_id"]), run
 
     def transcript(self, run):
