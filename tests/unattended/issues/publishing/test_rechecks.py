@@ -190,7 +190,7 @@ async def test_what_cannot_be_checked_is_named_without_a_comment_and_tried_again
     offline = shop.post.settings.data / "offline"
     offline.touch()
     await shop.push({"other": ""})
-    assert "cannot start on main either: setup" in (await shop.recheck()).body
+    assert "main is broken too: setup" in (await shop.recheck()).body
 
     offline.unlink()
     pull = await shop.recheck(rechecks.RETRY_S)
