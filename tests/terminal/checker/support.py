@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 import psutil
 
+from cli import in_process
 from patience import PATIENCE_S
 from postroom.sandbox import bubblewrap
 from postroom.terminal.checker.launch.start import MEMBER_VARIABLE
@@ -79,6 +80,17 @@ def result_of(team, plan):
     [result] = team.ask("plan", "show", plan)["results"]
     assert team.run("plan", "show", plan).splitlines()[-1] == result["text"]
     return result
+
+
+def ask(words, *, folder, variables):
+    """Return the JSON that a person's command prints. Benchmarks start a process for it, as a user would."""
+    if "PYTEST_CURRENT_TEST" in os.environ:
+        done = in_process.invoke(*words, "--json", folder=folder, variables=variables)
+    else:
+        command = [sys.executable, "-m", "postroom", *words, "--json"]
+        done = subprocess.run(command, cwd=folder, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
+    assert done.returncode == 0, done.stderr
+    return json.loads(done.stdout)
 
 
 class Output(NamedTuple):
@@ -252,7 +264,7 @@ class Team:
         )
 
     def ask(self, *words):
-        return json.loads(self.run(*words, "--json"))
+        return ask(words, folder=self.clone, variables=self.variables)
 
     def create(self, title, *options):
         return self.ask("todo", "create", "inbox", title, *options)["id"]

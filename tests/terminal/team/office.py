@@ -12,7 +12,7 @@ import psutil
 
 from patience import PATIENCE_S
 from processes import wait_until
-from terminal.checker.support import CHECK
+from terminal.checker.support import CHECK, ask
 
 STANDINS = Path(__file__).parents[2] / "standins"
 CLAUDE = r"""#!/bin/sh
@@ -83,7 +83,7 @@ class Office:
         return output
 
     def ask(self, *words):
-        return json.loads(self.run(*words, "--json"))
+        return ask(words, folder=self.shop, variables=self.variables)
 
     def start(self, *words, **options):
         """Start a team for the first time."""
