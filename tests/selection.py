@@ -4,8 +4,12 @@
 a heavy program, and repeats each behavior with one of its surroundings changed at a time.
 `quick` is a cross-section of `main`.
 The parts do not depend on the order of the tests, which is random.
+
+`--sample` keeps every test function, but only some cases of the costly ones. The run's random seed chooses them.
 """
 
+import math
+import random
 from collections import defaultdict
 from itertools import chain, zip_longest
 
@@ -40,17 +44,31 @@ STORY_FIXTURES = {"launcher", "rig", "shop", "thread_launcher", "trial", "trial_
 
 QUICK_SIZE = 200
 
+SAMPLE_SHARE = 0.25
+NEVER_SAMPLED = "tests/release/test_data.py"
+"""That the stored data of every release opens is a promise, and each of its cases has data of its own."""
+
 
 def pytest_addoption(parser):
     parser.addoption("--part", choices=["main", "matrix", "quick"], help="run only this part of the tests")
+    parser.addoption("--sample", action="store_true", help="run only some cases of each costly test function")
+
+
+def pytest_report_header(config):
+    if config.getoption("sample"):
+        return f"sample: only {SAMPLE_SHARE:.0%} of the cases of each costly test function run, and at least one"
+    return None
 
 
 @pytest.hookimpl(trylast=True)  # after -m and -k
 def pytest_collection_modifyitems(config, items):
+    chosen = set(items)
     if part := config.getoption("part"):
         chosen = set(choose(items, part))
-        config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
-        items[:] = [item for item in items if item in chosen]
+    if config.getoption("sample"):
+        chosen = sample(chosen, config.getoption("randomly_seed"))
+    config.hook.pytest_deselected(items=[item for item in items if item not in chosen])
+    items[:] = [item for item in items if item in chosen]
 
 
 def choose(items, part):
@@ -65,6 +83,22 @@ def choose(items, part):
     if part == "quick":
         return _cross_section(main)
     return {item for group in variants.values() for item in _vary_each(group)} - main
+
+
+def sample(items, seed):
+    """Return the cheap tests, and a share of the cases of each story and each test that is marked `matrix`."""
+    chosen = set()
+    costly = defaultdict(list)
+    for item in sorted(items, key=_position):
+        is_costly = _is_story(item) or item.get_closest_marker("matrix")
+        if is_costly and not item.nodeid.startswith(NEVER_SAMPLED):
+            costly[item.nodeid.partition("[")[0]].append(item)
+        else:
+            chosen.add(item)
+    generator = random.Random(seed)
+    for cases in costly.values():
+        chosen.update(generator.sample(cases, math.ceil(SAMPLE_SHARE * len(cases))))
+    return chosen
 
 
 def _first_stories(items):

@@ -16,6 +16,10 @@ jobs:
   linux:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [.ci/run, make test-matrix] # .ci/run has only a sample of the latter
     steps:
       - uses: actions/checkout@v5
         with:
@@ -29,7 +33,7 @@ jobs:
           init-shell: none
       - name: Let bubblewrap make user namespaces
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - run: ${{ matrix.command }}
 
   macos:
     runs-on: macos-15

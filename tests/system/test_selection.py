@@ -1,5 +1,7 @@
 """`make test`, `make test-matrix` and `make test-quick` choose their tests by rules."""
 
+from collections import Counter
+
 import pytest
 
 import selection
@@ -51,6 +53,29 @@ def test_kill(): pass
 def test_rule(): pass
 """
 
+TABLES = """
+import pytest
+
+@pytest.mark.parametrize("case", range(4))
+def test_cheap(case): pass
+
+@pytest.mark.slow
+@pytest.mark.parametrize("case", range(8))
+def test_story(case): pass
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("case", range(2))
+def test_heavy(case): pass
+"""
+
+STORED_DATA = """
+import pytest
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("release", range(3))
+def test_opens(release): pass
+"""
+
 
 @pytest.fixture(params=[1, -1], ids=["forward", "backward"])
 def collect(request, pytester):
@@ -96,3 +121,20 @@ def test_main_has_the_first_story_of_each_file_and_the_matrix_has_the_others(col
 def test_in_the_quick_part_the_files_take_turns_without_their_slow_tests(choose, monkeypatch):
     monkeypatch.setattr(selection, "QUICK_SIZE", 2)
     assert choose("quick") == {"test_both[github]", "test_input[sqlite-empty]"}
+
+
+@pytest.fixture
+def items(pytester):
+    pytester.makepyfile(**{"tests/test_some_tables": TABLES, "tests/release/test_data": STORED_DATA})
+    collected, _ = pytester.inline_genitems("--disable-plugin-autoload", "-W", "ignore")
+    return collected
+
+
+def test_a_sample_has_every_function_and_all_cases_that_are_cheap_or_open_stored_data(items):
+    counts = Counter(item.originalname for item in selection.sample(items, seed=1))
+    assert counts == {"test_cheap": 4, "test_opens": 3, "test_story": 2, "test_heavy": 1}
+
+
+def test_the_seed_alone_chooses_a_sample_and_every_case_gets_its_turn(items):
+    assert selection.sample(items, seed=1) == selection.sample(items[::-1], seed=1)
+    assert {item for seed in range(30) for item in selection.sample(items, seed)} == set(items)
