@@ -26,7 +26,7 @@ test-quick: .venv/ready ## Run a cross-section of the tests (under a minute)
 	$(BIN)/pytest $(PARALLEL) --part quick $(ARGS)
 
 test-benchmarks: test-setup .cache/bench/ready ## Run every benchmark once at its smallest size
-	$(BIN)/pytest -n 3 --dist worksteal -p leftovers bench/test_benchmarks.py $(ARGS)
+	$(BIN)/pytest -n 3 --dist worksteal -p leftovers -p selection bench/test_benchmarks.py $(ARGS)
 
 test-setup: .venv/ready
 	@$(BIN)/python scripts/system_packages.py --optional

@@ -27,6 +27,7 @@ def list_benchmarks():
     return [line.split()[0] for line in lines]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", list_benchmarks())
 def test_a_benchmark_works(name, tmp_path):
     log = tmp_path / "log"

@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [.ci/run, make test-matrix] # .ci/run has only a sample of the latter
+        command: [.ci/run, make test-matrix, make test-benchmarks] # .ci/run has only samples of the other two
     steps:
       - uses: actions/checkout@v5
         with:
