@@ -402,7 +402,8 @@ def _open_unnamed(text: str) -> Iterator[IO[bytes]]:
         except OSError:
             if sys.platform != "linux":
                 raise
-            file = fill(stack.enter_context(open(os.memfd_create("git"), "w+b")))
+            # Not os.memfd_create, which conda-forge's Python lacks.
+            file = fill(stack.enter_context(tempfile.TemporaryFile(dir="/dev/shm")))
         yield file
 
 

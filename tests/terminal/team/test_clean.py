@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+from tempfile import TemporaryFile
 
 import pytest
 
@@ -234,6 +235,12 @@ def fail_as_a_full_disk(*arguments, **options):
     raise OSError(errno.ENOSPC, "No space left on device")
 
 
+def open_only_in_memory(*, dir=None):
+    if dir != "/dev/shm":
+        fail_as_a_full_disk()
+    return TemporaryFile(dir=dir)
+
+
 @pytest.mark.skipif(sys.platform != "linux", reason="git needs temporary files elsewhere")
 def test_merged_work_is_removed_although_nothing_can_be_written(clone, monkeypatch):
     ann = clone.worktree("ann")
@@ -241,7 +248,7 @@ def test_merged_work_is_removed_although_nothing_can_be_written(clone, monkeypat
     with monkeypatch.context() as patch:
         for module in (removal, provenance, ports):
             patch.setattr(module, "write_atomically", fail_as_a_full_disk)
-        patch.setattr("tempfile.TemporaryFile", fail_as_a_full_disk)
+        patch.setattr("tempfile.TemporaryFile", open_only_in_memory)
         report = clone.clean()
     assert [leftover.kind for leftover in report.removed] == ["worktree", "branch"]
     assert "No space left on device" in report.warnings[0]
