@@ -1,5 +1,7 @@
 """What git alone shows of the work of earlier steps."""
 
+import textwrap
+
 import pytest
 
 from checking.steps.lost_work.support import COMMIT, add_feature, merge
@@ -64,6 +66,23 @@ def test_a_revert_loses_any_kind_of_change(history, step):
     assert not history.finish("git merge -q first; echo more > other.txt").losses
     [loss] = history.finish("git merge -q first; git revert --no-edit first").losses
     assert loss.is_whole == ("git mv" not in step)  # the lines of a renamed file are still there
+
+
+def test_lines_that_a_step_has_only_moved_do_not_hide_its_revert(history):
+    checks = "".join(f"check_{number}(cart)\n" for number in range(4))
+    charges = "".join(f"charge_{number}(cart)\n" for number in range(5))
+    history.start = history.do(f"printf '{checks}{charges}' > pay.py")
+    history.add_step("lock", f"printf '{charges}with lock:\n{textwrap.indent(checks, '    ')}' > pay.py")
+    assert not history.finish("git merge -q lock; echo more >> pay.py").losses
+    [loss] = history.finish("git merge -q lock; git revert --no-edit lock").losses
+    assert loss.is_whole
+
+
+def test_moved_lines_are_lost_if_they_are_gone_from_their_new_place(history):
+    history.add_step("sort", "(tail -n 2 shop.py; head -n 2 shop.py) > new; mv new shop.py")
+    [loss] = history.finish("git merge -q sort; : > shop.py").losses
+    assert loss.paths == ["shop.py"]
+    assert not loss.is_whole
 
 
 @pytest.mark.parametrize(

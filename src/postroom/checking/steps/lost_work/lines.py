@@ -21,10 +21,8 @@ class Place(NamedTuple):
     path: str
     edit: Edit | None
     """None for a file whose lines say nothing, such as a picture, a link or a lock file."""
-
-    @property
-    def size(self) -> int:
-        return (self.edit.added or self.edit.removed).total() if self.edit else 1
+    size: int = 1
+    """Its weight in the step's change: the lines that it adds, or else removes, without those that it only moves."""
 
 
 def list_places(changes: LineChanges) -> list[Place]:
@@ -32,9 +30,27 @@ def list_places(changes: LineChanges) -> list[Place]:
     for path, file in changes.items():
         has_lines = file.edits and (file.old.is_file or file.new.is_file) and not is_lock_file(path)
         if has_lines:
-            places += [Place(path, edit) for edit in file.edits]
+            places += _list_edited_places(path, file)
         else:
             places.append(Place(path, None))
+    return places
+
+
+def _list_edited_places(path: str, file: FileEdits) -> list[Place]:
+    """Leave out the lines that only move within the file, unless a place has no others.
+
+    When a block is indented, git often shows its lines as removed in one place and added in the next. They are in the
+    file with and without the change, so they would hide that the few new lines around them are gone.
+    """
+    new_lines = file.added - file.removed
+    deleted_lines = file.removed - file.added
+    places = []
+    for edit in file.edits:
+        added = edit.added & new_lines
+        removed = edit.removed & deleted_lines
+        size = added.total() if edit.added else removed.total()
+        own_edit = Edit(edit.hunk, removed=removed or edit.removed, added=added or edit.added)
+        places.append(Place(path, own_edit, size=size))
     return places
 
 
@@ -71,7 +87,8 @@ class LineSearch:
         return missing
 
     def is_present(self, step: Step, place: Place, commit: str) -> bool:
-        path, edit = place
+        path = place.path
+        edit = place.edit
         file = step.changes[path]
         if commit == step.commit or self._has(commit, path, file.new):
             return True

@@ -223,6 +223,9 @@ def _list_commits(handover: Handover) -> list[str]:
 
 
 def _is_whole(lost: Sequence[Place], places: Sequence[Place]) -> bool:
+    """Return whether most of a step's code is lost, and most of its tests."""
+    if not any(place.size for place in lost):  # only lines that it has moved
+        return False
     for is_of_tests in (True, False):
         total = sum(place.size for place in places if is_test(place.path, Recipe([])) == is_of_tests)
         gone = sum(place.size for place in lost if is_test(place.path, Recipe([])) == is_of_tests)
