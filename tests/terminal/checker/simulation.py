@@ -440,7 +440,7 @@ class Simulation:
                     self.do(member, f"{COMMIT}; {MERGE.format(commit)}")
             elif command := re.search(r"git diff-tree .*", member.refusal):
                 self.do(member, command[0])
-        elif " is lost: " in member.refusal:
+        elif "Put that work back" in member.refusal:
             if not step.is_stubborn:
                 self.restore_notes(member)
         elif not (step.is_stubborn or "restore those tests" in member.refusal):

@@ -76,6 +76,18 @@ def test_an_agent_that_was_sent_to_merge_is_also_told_what_its_merge_has_lost(te
     assert lead.complete(merge)["verdict"] == "incomplete"
 
 
+def test_a_refusal_for_a_failing_test_names_the_lost_work_behind_it(team):
+    ann = team.start("ann")
+    _, tax, undo = team.plan(tax=[], undo=["tax"])
+    do_step(ann, tax, append_feature("tax"))
+    ann.claim(undo)
+    ann.do(f"git checkout -q HEAD~ src/cart.py; {COMMIT}")
+    refusal = ann.is_sent_back(undo)
+    assert "test_tax" in refusal
+    assert "Work of tax by ann" in refusal
+    assert "its changes to src/cart.py are undone" in refusal
+
+
 @pytest.mark.parametrize("was_sent_back", [False, True])
 def test_the_result_of_a_failed_step_is_not_quoted_as_its_reason_for_lost_work(team, was_sent_back):
     ann = team.start("ann")

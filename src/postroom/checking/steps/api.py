@@ -2,7 +2,7 @@
 
 from postroom.checking.evidence.catalog import Catalog
 from postroom.checking.steps.check import StepResult, check_step, find_failure
-from postroom.checking.steps.lost_work.messages import summarize_losses
+from postroom.checking.steps.lost_work.messages import list_losses, summarize_losses
 from postroom.checking.steps.lost_work.steps import find_contained, find_present
 from postroom.checking.steps.requirements import confirm, list_claims
 from postroom.checking.steps.step import START, Step, find_plan_base, read_step
@@ -24,6 +24,7 @@ __all__ = [
     "judge_step",
     "list_claims",
     "list_failures",
+    "list_losses",
     "list_untold",
     "read_step",
     "summarize_losses",

@@ -15,7 +15,8 @@ def summarize_losses(losses: Sequence[Loss]) -> str:
     return f"the files lack {share} of {some_of([loss.handover.describe() for loss in losses])}"
 
 
-def ask_to_restore(losses: Sequence[Loss]) -> str:
+def list_losses(losses: Sequence[Loss]) -> list[str]:
+    """Return lines that name each loss, and the command that shows the step's change."""
     lines = []
     for loss in losses[:MAX_SHOWN]:
         work = loss.handover.work
@@ -24,6 +25,11 @@ def ask_to_restore(losses: Sequence[Loss]) -> str:
             lines.append(f"   To see that step's change: git diff {work.base:.12} {work.commit:.12}")
     if rest := losses[MAX_SHOWN:]:
         lines.append(f"❌ Likewise, {summarize_losses(rest)}.")
+    return lines
+
+
+def ask_to_restore(losses: Sequence[Loss]) -> str:
+    lines = list_losses(losses)
     lines.append(
         "The usual causes are a merge that kept one side of a conflict, a revert, or a checkout of old files. "
         "Put that work back, and keep the other changes."

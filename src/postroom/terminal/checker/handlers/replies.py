@@ -5,7 +5,7 @@ from dataclasses import replace
 from postroom.checking.findings import LOST_TESTS
 from postroom.checking.outcome import Cause, Outcome
 from postroom.checking.reporting.api import IS_DATA, advise, list_lines, render_text
-from postroom.checking.steps.api import Completion, Judgement, list_failures, list_untold, summarize_losses
+from postroom.checking.steps.api import Completion, Judgement, list_failures, list_losses, list_untold, summarize_losses
 from postroom.sandbox.causes import cut_middle
 from postroom.terminal.checker.execution.runner import Result
 from postroom.terminal.checker.git_state.submission import Submission
@@ -49,7 +49,13 @@ def add_reply(judgement: Judgement, submission: Submission, result: Result, comp
         return judgement
     if judgement.is_refused:
         failure = describe_failure(result, f"{work.revision}, in {work.directory}")
-        lines = [failure, *(f"⚠️ {warning}" for warning in submission.warnings)]
+        # Lost work is often why the tests fail. It comes first, since the failure ends with the tests' own output.
+        losses = submission.losses if result.losses is None else result.losses
+        lines = [
+            *list_losses(list_untold(losses, completion)),
+            failure,
+            *(f"⚠️ {warning}" for warning in submission.warnings),
+        ]
         refusal = judgement._replace(text="\n".join(lines))
         return _ask_to_install(refusal, submission.installs, completion) if submission.installs else refusal
 
