@@ -1,7 +1,7 @@
 """The record of an agent program, and its parts. A program has those features of Postroom whose parts it fills in."""
 
 from collections.abc import Mapping
-from typing import NamedTuple
+from typing import NamedTuple, Required, TypedDict
 
 
 class Variables(NamedTuple):
@@ -56,6 +56,29 @@ class Plugin(NamedTuple):
     """Replaces `KnownProgram.approval`, if the tools have other names in a plugin."""
     has_flat_output: bool = False
     """Whether a hook prints `additionalContext` at the top level, instead of in `hookSpecificOutput`."""
+
+
+class ScreenPatterns(TypedDict, total=False):
+    """How to read a program's tmux pane. `Program` in `mail/delivery/programs.py` describes each key.
+
+    The program has to redraw its screen: a word such as "thinking" that stays among the last rows would count as work
+    that is still going on.
+    """
+
+    processes: list[str]
+    composer: Required[str]
+    end: Required[str]
+    hint: str
+    pasted: Required[str]
+    working: Required[list[str]]
+    dialog: Required[list[str]]
+    command: list[str]
+    error: list[str]
+    error_style: str
+    entry: str
+    retrying: list[str]
+    submit: str
+    submit_delay_s: float
 
 
 class Api(NamedTuple):
@@ -133,12 +156,8 @@ class KnownProgram(NamedTuple):
     """The option that allows Postroom's tools, if it would ask. It must add to the user's option of the same name."""
     terminal_options: tuple[str, ...] = ()
     """Further options that `postroom run` adds."""
-    screen: Mapping[str, object] = {}
-    """How to read its tmux pane, with the keys of `Program` in `mail/delivery/programs.py`. A team's members need this.
-
-    `composer`, `end`, `pasted`, `working` and `dialog` are required. The program has to redraw its screen: a word
-    such as "thinking" that stays among the last rows would count as work that is still going on.
-    """
+    screen: ScreenPatterns | None = None
+    """Lets it get messages in tmux, and join a team."""
     headless: Headless | None = None
 
 

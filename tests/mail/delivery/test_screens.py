@@ -4,7 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from postroom.mail.delivery.programs import load_programs
+from postroom.known_programs.record import ScreenPatterns
+from postroom.mail.delivery.programs import Program, load_programs
 from postroom.programs.trouble import find_kind
 
 RULE = "─" * 40
@@ -208,3 +209,9 @@ def test_the_page_about_messages_describes_a_program(tmp_path: Path) -> None:
     [robot] = [program for program in load_programs(tmp_path / "programs.toml") if program.title == "Robot"]
     assert robot.read(f"hi\n{RULE}\n> Type your message\n{RULE}").draft == ""
     assert robot.read("Delete it? (y/n)").question == "Delete it? (y/n)"
+
+
+def test_a_known_program_has_the_keys_of_a_users_own():
+    required = {name for name, field in Program.model_fields.items() if field.is_required()}
+    assert set(ScreenPatterns.__annotations__) == set(Program.model_fields) - {"title"}
+    assert ScreenPatterns.__required_keys__ == required - {"title", "processes"}  # the record supplies these
