@@ -3,7 +3,7 @@
 import pytest
 
 from engines import on_sqlite
-from postroom.unattended.runners.model import StartDecision
+from postroom.unattended.runners.start_decision import StartDecision
 from requirements import require
 from unattended.runners.repositories import sh
 from unattended.runners.rig import say

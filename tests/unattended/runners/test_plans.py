@@ -9,7 +9,7 @@ from postroom.core.repository import repository_name
 from postroom.queue.todos import retention
 from postroom.queue.todos.lineage import read_lineage
 from postroom.unattended.runners.handover import add_missing_work
-from postroom.unattended.runners.model import StartDecision
+from postroom.unattended.runners.start_decision import StartDecision
 from unattended.runners.rig import make_repository
 from unattended.runners.support import git
 

@@ -9,7 +9,7 @@ from engines import on_sqlite
 from patience import PATIENCE_S
 from postroom.core.version import VERSION, VERSION_HEADER
 from postroom.errors import Conflict
-from postroom.unattended.runners.model import StartDecision
+from postroom.unattended.runners.start_decision import StartDecision
 from processes import until
 from unattended.runners.rig import emit, make_repository, say
 from unattended.runners.support import find_processes, git, run_command

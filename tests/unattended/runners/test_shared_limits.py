@@ -12,7 +12,7 @@ from postroom.core.settings import Runner
 from postroom.server.app import create_app
 from postroom.server.collaborators import Collaborators
 from postroom.unattended.runners.configuration.budget import Balance
-from postroom.unattended.runners.model import Progress
+from postroom.unattended.runners.requests import Progress
 from postroom.unattended.runners.store import RunStore
 from processes import until
 from server.pages.support import OWN, read

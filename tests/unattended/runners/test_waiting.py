@@ -6,7 +6,7 @@ from checking.cart import FIX, PYTEST, add_cart, add_test
 from engines import on_sqlite
 from postroom.checking.execution import results
 from postroom.checking.workspaces import base_cache
-from postroom.unattended.runners.model import StartDecision
+from postroom.unattended.runners.start_decision import StartDecision
 from requirements import require
 from unattended.runners.repositories import sh
 

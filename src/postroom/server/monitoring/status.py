@@ -29,8 +29,8 @@ from postroom.sources.polling.service import Polling
 from postroom.sources.registry import Sources
 from postroom.unattended.issues.service import Issues
 from postroom.unattended.runners.machines.model import Machine
-from postroom.unattended.runners.model import ProgramView
 from postroom.unattended.runners.service import Runners
+from postroom.unattended.runners.status.model import ProgramView
 
 STUCK_AFTER_MS = 300_000
 """How long a todo or message may wait before it counts as a problem."""

@@ -16,8 +16,9 @@ from postroom.server.pages.diff import read_changes
 from postroom.server.pages.view import HEADERS, Form, View, Visit, router
 from postroom.unattended.issues.results import opinions_of, summary_of
 from postroom.unattended.runners.active.steering import name_question
-from postroom.unattended.runners.model import Run, RunnerView
+from postroom.unattended.runners.model import Run
 from postroom.unattended.runners.status.logs import LogChunk, readable
+from postroom.unattended.runners.status.model import RunnerView
 
 PAGE_SIZE = 25
 MAX_ENTRY_LENGTH = 300_000

@@ -6,7 +6,7 @@ from pathlib import PurePath
 
 from postroom.core.auth.model import Caller
 from postroom.unattended.runners.machines.model import Machine
-from postroom.unattended.runners.model import RunnerView
+from postroom.unattended.runners.status.model import RunnerView
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -51,7 +51,7 @@ from postroom.unattended.issues.start.task_writer import TaskWriter
 from postroom.unattended.issues.start.vetoes import Vetoes
 from postroom.unattended.issues.store import Due, IssueStore, request_reconcile
 from postroom.unattended.issues.writeback import Writebacks
-from postroom.unattended.runners.model import StartDecision
+from postroom.unattended.runners.start_decision import StartDecision
 
 SWEEP_S = 300.0
 """How often the open labelled issues and our open pull requests are compared with what is stored."""

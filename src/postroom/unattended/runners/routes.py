@@ -15,10 +15,12 @@ from postroom.core.version import find_mismatch
 from postroom.errors import Conflict
 from postroom.queue.todos.requests import Pages
 from postroom.unattended.runners.active.verifying import request_report
-from postroom.unattended.runners.model import DailyCost, Progress, Report, Run, RunnerView, TakeRequest
+from postroom.unattended.runners.model import DailyCost, Run
 from postroom.unattended.runners.progress import Directive
 from postroom.unattended.runners.report_requests import WorkReport
+from postroom.unattended.runners.requests import Progress, Report, TakeRequest
 from postroom.unattended.runners.service import PAGE, Runners
+from postroom.unattended.runners.status.model import RunnerView
 
 router = APIRouter(prefix="/v1", route_class=StrictRoute, tags=["runners"])
 

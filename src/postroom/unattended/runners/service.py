@@ -31,15 +31,17 @@ from postroom.unattended.runners.handover import add_missing_work, list_earlier_
 from postroom.unattended.runners.launch import Launcher
 from postroom.unattended.runners.machines.logs import SharedLogs
 from postroom.unattended.runners.machines.service import Machines
-from postroom.unattended.runners.model import DailyCost, Run, RunnerView, StartDecision, Unroutable, list_authors
+from postroom.unattended.runners.model import DailyCost, Run, list_authors
 from postroom.unattended.runners.rechecks.base_pauses import BasePauses
 from postroom.unattended.runners.rechecks.rechecking import Rechecker
 from postroom.unattended.runners.rechecks.reproving import Reprover
 from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.scheduling.lost_mail import LostMail
 from postroom.unattended.runners.scheduling.scheduler import Scheduler
+from postroom.unattended.runners.start_decision import StartDecision
 from postroom.unattended.runners.status.costs import list_costs
 from postroom.unattended.runners.status.logs import RunLog, missing_log
+from postroom.unattended.runners.status.model import RunnerView, Unroutable
 from postroom.unattended.runners.status.obstacles import Obstacles
 from postroom.unattended.runners.status.views import for_reader, summary_of, view_of
 from postroom.unattended.runners.status.visibility import Visibility

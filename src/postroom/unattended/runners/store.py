@@ -20,8 +20,9 @@ from postroom.queue.todos.proposals import Proposals
 from postroom.queue.todos.requests import Outcome
 from postroom.unattended.runners.configuration.budget import DailyBudget
 from postroom.unattended.runners.job import Inherited, Job
-from postroom.unattended.runners.model import DailyCost, Pause, PauseRequest, ProgramCost, Progress, Run
+from postroom.unattended.runners.model import DailyCost, Pause, ProgramCost, Run
 from postroom.unattended.runners.progress import base_holder_of
+from postroom.unattended.runners.requests import PauseRequest, Progress
 
 PAUSE_MS = 900_000
 """The length of a pause without a reset time."""

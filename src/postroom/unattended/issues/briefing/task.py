@@ -16,7 +16,7 @@ from postroom.unattended.issues.briefing.thread import ShownRemark, VisibleThrea
 from postroom.unattended.issues.model import CATCH_UP, FEEDBACK, FOLLOW_UPS, ISSUE, Work
 from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.issues.results import read_review, summary_of
-from postroom.unattended.runners.model import Section
+from postroom.unattended.runners.start_decision import Section
 
 MAX_BODY = 60_000
 MAX_LINKED_BODY = 4_000

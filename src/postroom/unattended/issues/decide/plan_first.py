@@ -8,7 +8,7 @@ from postroom.unattended.issues.model import ISSUE
 from postroom.unattended.issues.record import PushMode, Record
 from postroom.unattended.runners.gates.model import needs_plan
 from postroom.unattended.runners.gates.service import Gates
-from postroom.unattended.runners.model import PlanRequest
+from postroom.unattended.runners.start_decision import PlanRequest
 
 
 def read_plan_request(record: Record, todo: Todo) -> PlanRequest | None:

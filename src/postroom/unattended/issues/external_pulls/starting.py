@@ -14,7 +14,7 @@ from postroom.unattended.issues.external_pulls import reading
 from postroom.unattended.issues.ledger.store import Ledger
 from postroom.unattended.issues.model import FEEDBACK, ISSUE, MENTION, REPAIR, Work
 from postroom.unattended.issues.record import Record
-from postroom.unattended.runners.model import StartDecision
+from postroom.unattended.runners.start_decision import StartDecision
 
 ASKED_IN_WORDS = (FEEDBACK, MENTION)
 """The kinds of todo whose text alone says whether failed checks are to be fixed."""

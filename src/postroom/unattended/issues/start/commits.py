@@ -15,7 +15,7 @@ from postroom.unattended.issues.model import FEEDBACK, PART, REPAIR, Work
 from postroom.unattended.issues.origin import Origin, facts_of
 from postroom.unattended.issues.record import Record
 from postroom.unattended.runners.checkout import Checkout
-from postroom.unattended.runners.model import StartDecision
+from postroom.unattended.runners.start_decision import StartDecision
 
 
 async def with_requested_commit(

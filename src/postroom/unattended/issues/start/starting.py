@@ -36,7 +36,7 @@ from postroom.unattended.issues.start.vetoes import Vetoes, wait_for
 from postroom.unattended.issues.store import IssueStore
 from postroom.unattended.issues.trackers import tracked
 from postroom.unattended.runners.checkout import Checkout
-from postroom.unattended.runners.model import Section, StartDecision
+from postroom.unattended.runners.start_decision import Section, StartDecision
 
 RETRY_START_S = 60
 PUSH_WAIT_S = 15

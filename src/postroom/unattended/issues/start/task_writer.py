@@ -24,8 +24,8 @@ from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.store import IssueStore
-from postroom.unattended.runners.model import Section, StartDecision
 from postroom.unattended.runners.scheduling.prompt import list_answers
+from postroom.unattended.runners.start_decision import Section, StartDecision
 
 MAX_IMAGES = 10
 

@@ -21,7 +21,8 @@ from postroom.unattended.issues.record import Record
 from postroom.unattended.issues.start.admission import Admission
 from postroom.unattended.issues.start.sides import Side, is_for_agent
 from postroom.unattended.issues.trackers import synced
-from postroom.unattended.runners.model import Run, StartDecision
+from postroom.unattended.runners.model import Run
+from postroom.unattended.runners.start_decision import StartDecision
 
 RETRY_WAITING_S = 600
 

@@ -17,8 +17,9 @@ from postroom.unattended.runners.active.run_secrets import RunSecrets
 from postroom.unattended.runners.active.takes import Takes
 from postroom.unattended.runners.gates.model import find_plan_fault
 from postroom.unattended.runners.gates.service import Gates
-from postroom.unattended.runners.model import TAKE, Progress, Report, Run
+from postroom.unattended.runners.model import TAKE, Run
 from postroom.unattended.runners.progress import ClaimState, Directive
+from postroom.unattended.runners.requests import Progress, Report
 from postroom.unattended.runners.scheduling.scheduler import Scheduler
 
 MAX_SUMMARY = 60_000

@@ -10,7 +10,8 @@ from postroom.core.money import dollars
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
 from postroom.unattended.runners.configuration.budget import MIN_BUDGET_USD
-from postroom.unattended.runners.model import PlanRequest, Run
+from postroom.unattended.runners.model import Run
+from postroom.unattended.runners.start_decision import PlanRequest
 from postroom.unattended.task_text import PLAN_FIRST
 
 MAX_PLAN = 9000

@@ -7,7 +7,8 @@ from postroom.core.markdown import quoted
 from postroom.programs import Usage
 from postroom.queue.todos.model import Todo
 from postroom.unattended.runners.gates.model import MAX_PLAN, Gate, IssueBudget, is_only_assent, last_plan, needs_plan
-from postroom.unattended.runners.model import Run, Section, StartDecision
+from postroom.unattended.runners.model import Run
+from postroom.unattended.runners.start_decision import Section, StartDecision
 
 _FOR_PLAN = f"""\
 In this run, write only a plan. Read the code and run what you need, but change no file: Postroom publishes nothing \

@@ -20,9 +20,10 @@ from postroom.unattended.runners.configuration.variants import agents_of, config
 from postroom.unattended.runners.fleet import RunnerProgram
 from postroom.unattended.runners.handover import PlanStep
 from postroom.unattended.runners.job import Inherited, Job, Policy, Slot, Start, Take, Task
-from postroom.unattended.runners.model import Run, StartDecision
+from postroom.unattended.runners.model import Run
 from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.scheduling.prompt import list_rules, list_sections, summarize, write_prompt
+from postroom.unattended.runners.start_decision import StartDecision
 
 
 def build_job(

@@ -11,7 +11,8 @@ from postroom.programs.variants import program_of
 from postroom.queue.todos.model import Question, Todo
 from postroom.unattended.runners.configuration.permissions import describe_permissions
 from postroom.unattended.runners.job import TASK_FOLLOWS
-from postroom.unattended.runners.model import Run, Section, StartDecision
+from postroom.unattended.runners.model import Run
+from postroom.unattended.runners.start_decision import Section, StartDecision
 
 PROMPT = """\
 Work on one todo from Postroom's queue {todo.queue}. Nobody watches this session.

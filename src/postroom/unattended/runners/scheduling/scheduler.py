@@ -33,7 +33,7 @@ from postroom.unattended.runners.gates.service import Gates
 from postroom.unattended.runners.handover import add_missing_work, find_step
 from postroom.unattended.runners.job import Job, Take
 from postroom.unattended.runners.machines.service import Machines
-from postroom.unattended.runners.model import Pause, Run, StartDecision
+from postroom.unattended.runners.model import Pause, Run
 from postroom.unattended.runners.run_files import RunFiles
 from postroom.unattended.runners.scheduling.backlog import Backlog, Candidate
 from postroom.unattended.runners.scheduling.lost_mail import LostMail
@@ -41,6 +41,7 @@ from postroom.unattended.runners.scheduling.planning import build_job, without_p
 from postroom.unattended.runners.scheduling.prompt import save_images
 from postroom.unattended.runners.scheduling.requirements import settle_requirements
 from postroom.unattended.runners.scheduling.slots import Slots
+from postroom.unattended.runners.start_decision import StartDecision
 from postroom.unattended.runners.store import RunStore
 
 LEASE_S = 300

@@ -8,7 +8,8 @@ from postroom.programs.variants import label_of, name_of
 from postroom.unattended.runners.configuration.permissions import describe_permissions
 from postroom.unattended.runners.fleet import Member
 from postroom.unattended.runners.machines.model import MachineRunner
-from postroom.unattended.runners.model import Pause, ProgramView, Run, RunnerStatus, RunnerView
+from postroom.unattended.runners.model import Pause, Run, RunnerStatus
+from postroom.unattended.runners.status.model import ProgramView, RunnerView
 from postroom.unattended.runners.status.obstacles import obstacle_of
 
 
