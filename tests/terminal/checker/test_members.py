@@ -91,6 +91,19 @@ def test_unfinished_work_is_kept_and_comes_back_with_its_step(team, script):
     assert ann.do("git status --short | cut -c4-") == status
 
 
+def test_the_uncommitted_files_of_a_finished_todo_were_handed_over(team):
+    ann = team.start_member("ann")
+    tax = team.create("Tax")
+    do_step(ann, tax, feature("tax", commits=False))
+    _, fee = team.plan(fee=[])
+
+    [warning] = ann.claim(fee)["warnings"]
+
+    assert warning == f"The files of your last todo are no part of this step. They are in refs/postroom/work/{tax}"
+    assert "test_tax.py" in files_of(team, f"refs/postroom/work/{tax}")
+    assert not sh(team.clone, "git for-each-ref refs/postroom/kept")
+
+
 def test_a_worktree_in_the_middle_of_a_merge_is_moved_too(team):
     ann = team.start_member("ann")
     _, a, b, last = team.plan("--key", "1", a=[], b=[], merge=["a", "b"])

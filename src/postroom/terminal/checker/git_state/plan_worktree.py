@@ -112,6 +112,10 @@ class PlanWorktree:
         others = (f"--glob={HANDED_OVER}", "--remotes", f"--exclude={own_branch}", "--branches")
         if not git("rev-list", "-1", files, "--not", *known, *others, "--"):
             return []
+        if previous and not previous.plan_id:  # only a plan's step has its files committed when it is done
+            submitted = ref_of(previous.todo_id)
+            if git.resolve(submitted) and git.tree_of(submitted) == git.tree_of(files):
+                return [f"The files of your last todo are no part of this step. They are in {submitted}"]
         ref = self._name_kept(previous.todo_id if previous else None)
         if git.resolve(ref):
             ref += f"-{files[:12]}"
