@@ -66,6 +66,8 @@ def test_a_fresh_clone_of_the_pull_request_agrees_with_its_description(team, hos
     assert "Ran 4 tests" in output
     assert "FAIL: test_network" in output
     assert "failures=1" in output
+    ann.do(feature("later"))
+    assert f"Tested: the commit {commit[:7]} has the work" in run(team, person, "show").stdout
 
 
 def test_the_newest_plan_is_that_of_this_clone(team, github, tmp_path):

@@ -52,7 +52,7 @@ class PlanResult:
 def describe_results(steps: Mapping[str, Step], find_tip: FindTip, *, is_fixed: bool = False) -> list[PlanResult]:
     """Return the result for each repository in which the steps, given by id, have left commits.
 
-    The result of a team's plan `is_fixed`: it is about its commit, whatever becomes of the branches.
+    The result of a team's plan, or a published one, `is_fixed`: it is about its commit, whatever becomes of branches.
     """
     repositories: defaultdict[str | None, dict[str, Work]] = defaultdict(dict)
     without_commit = []

@@ -203,7 +203,8 @@ class Plans:
     async def _with_results(self, plan: Plan) -> Plan:
         if plan.state == "done" and any(step.work for step in plan.steps):
             steps = {step.id: Step(step.ref or step.id, step.after, step.work, step.is_merged) for step in plan.steps}
-            plan.results = await asyncio.to_thread(describe_results, steps, self._find_tip, is_fixed=bool(plan.start))
+            is_fixed = bool(plan.start or plan.pull_request)
+            plan.results = await asyncio.to_thread(describe_results, steps, self._find_tip, is_fixed=is_fixed)
         return plan
 
     async def _resolve(
