@@ -72,12 +72,14 @@ def run(shop, variables):
 
 
 @pytest.fixture
-def start_daemon(installation, data, variables):
+def start_daemon(installation, data, variables, run):
     """Return a function that stops the last daemon, starts the installed one, and gives its client."""
     with ExitStack() as running:
 
-        def start_daemon():
+        def start_daemon(*, after=""):
             running.close()
+            if after:
+                run(after)
             return running.enter_context(daemon(data, "", python=installation.python, **variables))
 
         yield start_daemon
@@ -150,7 +152,7 @@ def test_its_supervisor_saves_the_work_and_a_new_run_finishes_it(installation, s
     wait_until(program.with_suffix(".started").exists)
 
     installation.upgrade()
-    admin = start_daemon()
+    admin = start_daemon(after="postroom init --update --yes --no-service")
 
     old, new = await_runs(admin, todo)
     assert old["outcome"] == "released"
