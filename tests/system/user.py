@@ -3,13 +3,13 @@
 import json
 import shlex
 import time
-from contextlib import suppress
 
 import psutil
 
 from processes import wait_until
 from standins.agents import Home
 from standins.model import Model
+from terminal.team.office import kill_all_of
 
 
 class User:
@@ -94,7 +94,4 @@ class User:
     def close(self):
         for pane in self.panes:
             print(self.read(pane))
-        for process in psutil.process_iter():  # tmux, the daemon and Codex's server have all detached
-            with suppress(psutil.Error):
-                if process.environ().get("HOME") == str(self.folder):
-                    process.kill()
+        kill_all_of(self.folder)  # tmux, the daemon and Codex's server have all detached

@@ -127,16 +127,26 @@ class Office:
 
 def kill_all_of(home):
     """Kill the tmux, the daemon, the agents and the checkers of a test's home, as a power cut would."""
-    processes = []
-    for process in psutil.process_iter():
-        with suppress(psutil.Error):
-            if process.environ().get("HOME") == str(home):
-                process.suspend()
-                processes.append(process)
-    for process in processes:
+    processes = {}
+    while _suspend_more(home, processes):  # one of them may have started another during the search
+        pass
+    for process in processes.values():
         with suppress(psutil.Error):
             process.kill()
-    wait_until(lambda: all(map(_has_ended, processes)))
+    wait_until(lambda: all(map(_has_ended, processes.values())))
+
+
+def _suspend_more(home, suspended):
+    """Add to `suspended`, by pid, and return whether it has grown. A check in the sandbox has another home."""
+    count = len(suspended)
+    for process in psutil.process_iter():
+        if process.pid in suspended:
+            continue
+        with suppress(psutil.Error):
+            if process.ppid() in suspended or process.environ().get("HOME") == str(home):
+                process.suspend()
+                suspended[process.pid] = process
+    return len(suspended) > count
 
 
 def _has_ended(process):
