@@ -27,6 +27,7 @@ def test_a_team_is_started_restored_published_and_cleaned_up(office, github):
 
     office.run("team", "start", "--yes", "--lead", "claude", "--check", CHECK, "Add gift cards")
     wait_until((office.home / "paused").exists)
+    wait_until(lambda: len(office.ask("todo", "list")) == 3)  # the lead adds its two steps one by one
     office.crash()
     (office.home / "crashed").touch()
     assert "Back in their conversations: lead, ann, bob." in office.run("team", "start")
