@@ -99,9 +99,9 @@ def test_the_uncommitted_files_of_a_finished_todo_were_handed_over(team):
 
     [warning] = ann.claim(fee)["warnings"]
 
-    assert warning == f"The files of your last todo are no part of this step. They are in refs/postroom/work/{tax}"
-    assert "test_tax.py" in files_of(team, f"refs/postroom/work/{tax}")
-    assert not sh(team.clone, "git for-each-ref refs/postroom/kept")
+    kept = f"refs/postroom/kept/ann/{tax}"
+    assert warning == f"The files of your last todo are no part of this step. They are kept as {kept}"
+    assert "test_tax.py" in files_of(team, kept)
 
 
 def test_a_worktree_in_the_middle_of_a_merge_is_moved_too(team):

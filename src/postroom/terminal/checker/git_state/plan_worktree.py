@@ -112,17 +112,25 @@ class PlanWorktree:
         others = (f"--glob={HANDED_OVER}", "--remotes", f"--exclude={own_branch}", "--branches")
         if not git("rev-list", "-1", files, "--not", *known, *others, "--"):
             return []
-        if previous and not previous.plan_id:  # only a plan's step has its files committed when it is done
-            submitted = ref_of(previous.todo_id)
-            if git.resolve(submitted) and git.tree_of(submitted) == git.tree_of(files):
-                return [f"The files of your last todo are no part of this step. They are in {submitted}"]
         ref = self._name_kept(previous.todo_id if previous else None)
         if git.resolve(ref):
             ref += f"-{files[:12]}"
         git("update-ref", ref, files)
+        if previous and self._were_submitted(files, previous):
+            return [f"The files of your last todo are no part of this step. They are kept as {ref}"]
         since = git.query("merge-base", files, known[-1]) or start
         paths = some_of(sorted(Listings(git).changed(since, files))) or "commits without a change"
         return [f"Your folder had work that was not handed over: {paths}. It is kept as {ref}"]
+
+    def _were_submitted(self, files: str, claim: Claim) -> bool:
+        """Return whether these are the files that a todo outside the team's plans was completed with.
+
+        Such a todo leaves its files uncommitted, so the history does not show that they were handed over.
+        """
+        submitted = self._git.resolve(ref_of(claim.todo_id))
+        if claim.plan_id or not submitted:
+            return False
+        return self._git.tree_of(submitted) == self._git.tree_of(files)
 
     def _find_own_work(self, claims: Sequence[Claim]) -> str:
         """Return what the agent has made of this step, before it worked on another."""
