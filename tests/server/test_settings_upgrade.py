@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 import pytest
 
 from engines import on_sqlite
+from postroom.core import settings_loader
 from postroom.core.db.copy import open_side, write
 from postroom.errors import Misconfigured
 from postroom.server.app import create_app
@@ -96,3 +97,12 @@ async def test_stored_rules_that_cannot_be_written_stop_the_start(settings):
     store_rules(settings, NOISE)
     with pytest.raises(Misconfigured, match=r'(?s)Permission denied.*ci: \{name = "noise"'):
         await start_and_name_rules(settings)
+
+
+def test_no_command_converts_a_file_whose_queues_the_daemon_has_not_stored(tmp_path):
+    file = tmp_path / "postroom.toml"
+    text = "[queue.review]\nmax_in_flight = 4\n"
+    file.write_text(text)
+    with pytest.raises(Misconfigured, match="start the daemon once"):
+        settings_loader.open_document(file, tmp_path)
+    assert file.read_text() == text

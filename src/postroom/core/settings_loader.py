@@ -16,6 +16,7 @@ from postroom.core.conversion.settings import FORMAT, convert
 from postroom.core.files import expand_path, parse_toml, read_text, write_atomically
 from postroom.core.settings import Settings
 from postroom.core.text import explain
+from postroom.errors import Misconfigured
 
 if TYPE_CHECKING:
     from tomlkit import TOMLDocument
@@ -82,7 +83,9 @@ def open_document(file: Path, data: Path) -> "TOMLDocument":
 
     from postroom.core.conversion.rewrite import rewrite
 
-    read(file)  # whose error names the file
+    conversion = read_converted(file)  # whose error names the file
+    if conversion.queues:  # the converted file lacks them, and only the daemon stores them in the database
+        raise Misconfigured(f"{file} has [queue.NAME] tables; start the daemon once to convert them, then try again")
     rewrite(file, data)
     return tomlkit.parse(read_text(file) if file.exists() else NEW_FILE)
 
