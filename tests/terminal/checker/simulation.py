@@ -479,12 +479,17 @@ class Simulation:
             return
         reached = self.gate.with_suffix(".reached")
         reached.unlink(missing_ok=True)
+
+        def is_held():
+            """The gate also stops the check of the commit on which any agent was started again."""
+            return reached.exists() and self.has_begun_check(step)
+
         if mishap:
             self.gate.touch()
         member.shell.begin(f"postroom todo complete {step.id} --result 'Done. All tests pass'")
         if mishap:
-            wait_until(lambda: reached.exists() or has_answered(member))
-        if reached.exists():
+            wait_until(lambda: is_held() or has_answered(member))
+        if is_held():
             print(f"{member.name} {mishap}")
         else:
             step.mishap = mishap  # no test had to run
@@ -655,11 +660,19 @@ class Simulation:
 
     def read_check(self, step, column):
         """Return the last answer to a completion, or the report that the todo's page shows."""
+        [stored] = self.query_completions(step, column)[0]
+        return json.loads(stored)
+
+    def has_begun_check(self, step):
+        """Return whether the check of a completion runs, or waits for its turn."""
+        return any(progress and not answer for progress, answer in self.query_completions(step, "progress, answer"))
+
+    def query_completions(self, step, columns):
+        """Return the rows of a step's completions, the latest first."""
         engine, _, file = self.database_url.partition(":///")
         with closing(sqlite3.connect(file) if engine == "sqlite" else psycopg.connect(self.database_url)) as database:
-            query = f"select {column} from checks where todo_id = '{step.id}' and kind = 'completion' order by id desc"
-            [stored] = database.execute(query).fetchone()
-        return json.loads(stored)
+            query = f"select {columns} from checks where todo_id = '{step.id}' and kind = 'completion' order by id desc"
+            return database.execute(query).fetchall()
 
     def check_plan(self, plan):
         """Look at the result as it is, after the person has committed what the lead left, and after a later edit."""
