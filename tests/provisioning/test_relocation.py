@@ -27,6 +27,14 @@ def test_only_the_clones_own_path_is_replaced(text, expected):
     assert relocation.in_text(text) == (expected or text)
 
 
+def test_each_of_the_linked_packages_in_one_folder_is_replaced_and_no_other():
+    followed = {f"node_modules/{name}": Path("/store", name) for name in ("jest", "jest-cli", "vitest")}
+    relocation = Relocation([Path("/code/shop")], Path("/copy"), followed)
+    for name in ("jest", "jest-cli", "vitest"):
+        assert relocation.in_text(f"/store/{name}/main.js") == f"/copy/node_modules/{name}/main.js"
+    assert relocation.in_text("/store/mocha/main.js") == "/store/mocha/main.js"
+
+
 @pytest.mark.parametrize(
     ("link", "expected"),
     [("src", "src"), ("{root}/shop/src", "{root}/in/copy/src"), ("../lib", "{root}/lib"), ("/usr/bin", "/usr/bin")],

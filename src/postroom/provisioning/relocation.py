@@ -7,6 +7,7 @@ import re
 import shutil
 import stat
 import sys
+from collections import defaultdict
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -40,6 +41,7 @@ class Relocation:
         paths = sorted(self._replacements, key=len, reverse=True)  # a worktree may be inside its clone
         alternatives = b"|".join(map(re.escape, paths))
         self._pattern = re.compile(rb"(?<![\w.-])(?:%s)(?![\w.+@~\x80-\xff-])" % alternatives)
+        self._prefixes = _find_prefixes(paths)
 
     @classmethod
     def between(cls, moves: Mapping[Path, Path]) -> "Relocation":
@@ -112,9 +114,17 @@ class Relocation:
         return os.fsencode(_YARN_LOCATION.sub(move, os.fsdecode(content)))
 
     def _in_bytes(self, content: bytes) -> bytes:
-        if b"\0" in content or not any(path in content for path in self._replacements):  # quicker than the pattern
+        if b"\0" in content or not any(prefix in content for prefix in self._prefixes):  # quicker than the pattern
             return content
         return self._pattern.sub(lambda match: self._replacements[match[0]], content)
+
+
+def _find_prefixes(paths: Collection[bytes]) -> list[bytes]:
+    """Return one prefix for all paths in the same folder. Hundreds of linked packages then need only one search."""
+    by_folder = defaultdict(list)
+    for path in paths:
+        by_folder[os.path.dirname(path)].append(path)
+    return [os.path.commonpath(siblings) for siblings in by_folder.values()]
 
 
 def _may_be_text(file: BinaryIO, size: int) -> bool:
