@@ -71,6 +71,7 @@ def short_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.mark.journey
+@pytest.mark.matrix
 def test_a_team_gets_to_a_tested_branch_and_an_issue_to_a_pull_request(short_path: Path, path: str) -> None:
     demo = start(short_path, path)
     output, _ = demo.communicate(timeout=PATIENCE_S)

@@ -42,6 +42,7 @@ job.files.write_job(job)
 
 
 @pytest.mark.parametrize("isolation", [{"sandbox": True, "wrapper": []}, {"sandbox": False, "wrapper": ["jail"]}])
+@pytest.mark.matrix
 def test_a_job_of_the_real_release_0_8_keeps_its_sandbox(tmp_path, isolation):
     command = [released_python("0.8.0"), "-I", "-c", WRITE_JOB, tmp_path, json.dumps(SETTINGS | isolation)]
     subprocess.run(command, check=True, timeout=PATIENCE_S)

@@ -24,7 +24,8 @@ asyncio.run(main())
 """
 
 
-@pytest.mark.parametrize("concurrency", [1, pytest.param(4, marks=pytest.mark.matrix)])
+@pytest.mark.matrix
+@pytest.mark.parametrize("concurrency", [1, 4])
 async def test_only_the_todos_that_crash_their_worker_die(post, anna, concurrency):
     titles = ["poison" if number in (30, 31, 90) else "harmless" for number in range(120)]
     await anna.create_many([{"queue": "jobs", "title": title, "max_attempts": 2} for title in titles])

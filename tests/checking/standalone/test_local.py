@@ -58,7 +58,7 @@ def web(tmp_path):
     web = tmp_path / "web"
     sh(tmp_path, "git init -qb main web; cd web; commit .gitignore dist; commit package.json {}")
     sh(web, "commit rate.js 'module.exports = () => 5'")
-    node_projects.install(web)
+    require("npm")
     return web
 
 
@@ -219,6 +219,7 @@ def test_a_changed_extension_gets_no_verdict_until_the_command_compiles_it(clone
 @pytest.mark.matrix
 def test_a_test_of_the_source_does_not_excuse_another_of_its_old_build(web, local):
     test = "require('node:test')('is seven', () => require('assert').equal(require('{}')(), 7))\n"
+    node_projects.install(web)
     build = "node_modules/.bin/esbuild rate.js --sourcemap --outdir=dist"
     (web / "source.test.js").write_text(test.format("./rate.js"))
     (web / "build.test.js").write_text(test.format("./dist/rate.js"))
@@ -231,6 +232,7 @@ def test_a_test_of_the_source_does_not_excuse_another_of_its_old_build(web, loca
 @pytest.mark.parametrize(("loaded", "exit_code"), [("./rate.js", 0), ("./dist/rate.js", 3)])
 @pytest.mark.parametrize("runner", ["jest", "vitest run --globals --coverage"])
 def test_a_build_counts_only_if_the_tests_load_it(web, local, runner, loaded, exit_code):
+    node_projects.install(web)
     load = "require" if runner == "jest" else "await import"
     (web / "rate.test.js").write_text(f"test('loads', async () => {{ {load}('{loaded}') }})\n")
     sh(web, "mkdir dist; cp rate.js dist; echo 'exports.untested = () => 1' > tax.js")

@@ -72,7 +72,7 @@ def read_all(data: Path) -> set[str]:
     return found
 
 
-@pytest.mark.slow  # it sends a thousand requests
+@pytest.mark.matrix  # it sends a thousand requests
 async def test_nobody_reads_or_changes_what_is_anothers(tmp_path: Path) -> None:
     port, hooks_port = free_port(), free_port()
     on_socket = httpx2.AsyncHTTPTransport(uds=str(tmp_path / SOCKET))

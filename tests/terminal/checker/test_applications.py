@@ -11,6 +11,8 @@ from processes import wait_until
 from terminal.checker.support import CHECK, COMMIT, choose_sandbox, do_step, feature
 from unattended.runners.repositories import sh
 
+pytestmark = pytest.mark.matrix
+
 SECRET = "s3cr3t-value-0f-the-shop"
 MIGRATE = """import glob, os, sqlite3
 database = sqlite3.connect(os.environ["SHOP_DB"])

@@ -5,6 +5,8 @@ import pytest
 from terminal.checker.support import CHECK, COMMIT, do_step, feature, result_of
 from unattended.runners.repositories import sh
 
+pytestmark = pytest.mark.matrix
+
 OLD_TESTS = """\
 import unittest
 class Old(unittest.TestCase):
@@ -32,7 +34,6 @@ def commit_old_tests(team, runs, *, status):
     sh(team.clone, "git add .; git commit -qm Old")
 
 
-@pytest.mark.matrix
 def test_a_plan_of_four_steps_costs_five_whole_suites(team, runs):
     commit_old_tests(team, runs, status=500)
     lead = team.await_start(team.start("lead"))

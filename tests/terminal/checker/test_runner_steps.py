@@ -11,7 +11,7 @@ from processes import wait_until
 from terminal.checker.support import COMMIT, append_feature, do_step, feature, result_of
 from unattended.runners.repositories import sh
 
-pytestmark = pytest.mark.journey
+pytestmark = [pytest.mark.journey, pytest.mark.matrix]
 
 TAKE_OURS = f"git checkout -q --ours . 2>/dev/null; {COMMIT}"
 

@@ -268,6 +268,7 @@ def test_on_a_full_disk_the_idle_copy_of_a_kept_worktree_is_removed(clone, monke
     assert list(copy.iterdir()) == []
 
 
+@pytest.mark.matrix
 def test_a_team_is_stopped_although_its_record_cannot_be_written(office):
     office.start("--worker", "claude")
     programs = office.panes().values()
