@@ -1,8 +1,12 @@
 """What a check cannot vouch for keeps a plan's result from being green."""
 
+import pytest
+
 from checking.watching.listeners import listening
 from terminal.checker.support import COMMIT, do_step, feature, result_of
 from unattended.runners.repositories import sh
+
+pytestmark = pytest.mark.matrix
 
 SERVED_TEST = """import socket, unittest, urllib.request
 class Served(unittest.TestCase):

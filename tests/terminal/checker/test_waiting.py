@@ -14,6 +14,8 @@ from processes import wait_until
 from terminal.checker.support import BREAK, COMMIT, feature, is_running
 from unattended.runners.repositories import sh
 
+pytestmark = pytest.mark.matrix
+
 GATE = """import os, pathlib, time
 gate = pathlib.Path({folder!r})
 with open(gate / "runs", "a") as runs: print(os.getpid(), file=runs)
