@@ -124,7 +124,8 @@ def _find_prefixes(paths: Collection[bytes]) -> list[bytes]:
     by_folder = defaultdict(list)
     for path in paths:
         by_folder[os.path.dirname(path)].append(path)
-    return [os.path.commonpath(siblings) for siblings in by_folder.values()]
+    # `commonpath` would reduce /app and its worktree /app-ann to "/", which nearly every file contains.
+    return [os.path.commonprefix(siblings) or b"" for siblings in by_folder.values()]  # noqa: RUF071
 
 
 def _may_be_text(file: BinaryIO, size: int) -> bool:
