@@ -49,9 +49,10 @@ def measure(name: str, minutes: float) -> str:
         project = stack.enter_context(TRACKERS[name].serve()).create_project() if name in TRACKERS else hosted
         source = {"repositories": [hosted.name], "poll": True, "require_label": True}
         source |= {"poll_interval_s": INTERVAL_S} if project is hosted else {}
-        configure(data, hosted, runner={"publish_to": "forge"}, **source)
+        limits = {"max_open_pull_requests": PULLS + LABELS}  # the status comment of a waiting issue can be late
+        configure(data, hosted, runner={"publish_to": "forge"}, **source, **limits)
         if project is not hosted:
-            add_tracker(data, project, poll_interval_s=INTERVAL_S)
+            add_tracker(data, project, poll_interval_s=INTERVAL_S, **limits)
         server, times, hosted.server.speed = project.server, [], 1
         server.intercept = lambda request: times.append(time.monotonic())
         for number in range(PULLS):

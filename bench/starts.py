@@ -146,7 +146,8 @@ def prepare_label(data: Path, python: str, *, gitea) -> Iterator[Timer]:
     with serve_proxy(hosted.url) as proxy:
         proxy.intercept = observe
         polling = {"poll": True, "poll_interval_s": 3600, "repositories": [hosted.name], "require_label": True}
-        configure(data, hosted, url=proxy.url, runner={"publish_to": "forge"}, **polling)
+        limits = {"max_open_pull_requests": 1000}  # each round leaves its pull request open
+        configure(data, hosted, url=proxy.url, runner={"publish_to": "forge"}, **polling, **limits)
         if python != sys.executable:
             write_for_release(data / "postroom.toml")
         with serve(data, python=python, POSTROOM_DATABASE=url):
