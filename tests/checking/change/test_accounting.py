@@ -117,3 +117,22 @@ def test_a_table_that_a_fixture_takes_from_a_test_file_is_compared(shop):
 def test_a_module_that_all_tests_lack_is_not_blamed_on_a_new_test(shop, code):
     commit(shop, {"cart.py": code, "test_cart.py": "import cart\ndef test_old(): cart.total()\n"})
     assert "cannot be judged" in check_change(shop, FIX + "cp test_cart.py test_more.py", check=PYTEST).obstacle
+
+
+@pytest.mark.parametrize(
+    ("tests", "reason"),
+    [
+        (
+            "import pytest\n@pytest.fixture\ndef till(): yield; raise OSError\ndef test_pay(till): pass\n",
+            "code outside the tests fails, such as a fixture, which could hide a new failure of test_pay",
+        ),
+        (
+            "".join(f"def test_{number}(): raise OSError\n" for number in range(4)),
+            "4 of 5 tests fail, which suggests a broken environment",
+        ),
+    ],
+    ids=["fixture", "many"],
+)
+def test_old_failures_that_leave_no_verdict_are_named_as_its_cause(shop, tests, reason):
+    commit(shop, {"test_till.py": tests})
+    assert check_change(shop, FIX, check=PYTEST, ci=True).obstacle == f"also on main, {reason}"

@@ -188,7 +188,7 @@ class Comparison:
             if result.has_passed or result.command.was_killed or not result.is_runner_alone:
                 return False
         for tally in (on_base, on_head):
-            if not tally.is_whole or any(counts.error for counts in tally.tests.values()):
+            if not tally.is_whole or tally.with_errors:
                 return False
         fails_at_random = on_head.flaky and on_head.flaky <= on_base.failing | on_base.flaky
         if not (on_base.passed and (on_head.failing or fails_at_random)):
@@ -372,7 +372,7 @@ def has_many_failures(tally: Tally) -> bool:
 
 def _fails_in_few(tally: Tally) -> bool:
     """Return whether a few tests fail, and none of them in a fixture."""
-    return not (has_many_failures(tally) or any(counts.error for counts in tally.tests.values()))
+    return not (has_many_failures(tally) or tally.with_errors)
 
 
 def end_of(output: str) -> str:

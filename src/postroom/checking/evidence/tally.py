@@ -97,6 +97,8 @@ class Tally:
         self.passed = outcomes["passed"]
         self.skipped = outcomes["skipped"]
         self.failing = {test for test, counts in self.tests.items() if counts.bad}
+        self.with_errors = {test for test, counts in self.tests.items() if counts.error}
+        """The failing tests that have failed outside their own code, as in a fixture."""
         self.flaky = {test for test, counts in self.tests.items() if counts.is_flaky and not counts.bad}
         self.passing = {test for test, counts in self.tests.items() if counts.passed and not counts.bad}
         self.causes = self.causes_of(self.failing)
