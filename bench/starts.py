@@ -110,10 +110,18 @@ def prepare_run(data: Path, python: str, *, bed: Testbed | None) -> Iterator[Tim
 
 
 def write_for_release(file: Path) -> None:
-    """Release 0.9 has no `format`, and checks as this version does only if it is told to."""
+    """Release 0.9 has no `format`, and does the same work as this version only with what its `init` writes."""
     settings = tomlkit.parse(file.read_text())
     del settings["format"]
     settings["runner"][0].update(clean_check=True, evidence=True)
+    settings["source"][0].update(
+        respond_to="comments",
+        branch="postroom/{number}-{topic}",
+        yield_to_pull_requests=True,
+        wait_for_blockers=True,
+        push_to_pull_requests=True,
+        review_pull_requests=True,
+    )
     file.write_text(tomlkit.dumps(settings))
 
 
