@@ -128,11 +128,11 @@ def test_a_module_that_all_tests_lack_is_not_blamed_on_a_new_test(shop, code):
         ),
         (
             "".join(f"def test_{number}(): raise OSError\n" for number in range(4)),
-            "4 of 5 tests fail, which suggests a broken environment",
+            "4 of 6 tests fail, which suggests a broken environment",
         ),
     ],
     ids=["fixture", "many"],
 )
 def test_old_failures_that_leave_no_verdict_are_named_as_its_cause(shop, tests, reason):
     commit(shop, {"test_till.py": tests})
-    assert check_change(shop, FIX, check=PYTEST, ci=True).obstacle == f"also on main, {reason}"
+    assert check_change(shop, FIX, check=PYTEST, ci=True).obstacle == reason

@@ -11,14 +11,13 @@ from postroom.checking.evidence import sensitivity
 from postroom.checking.evidence.accounts import account_new_tests, account_old_tests
 from postroom.checking.evidence.catalog import Catalog, list_entries
 from postroom.checking.evidence.check_findings import CheckFindings
-from postroom.checking.evidence.comparison import Comparison, has_many_failures
+from postroom.checking.evidence.comparison import Comparison
 from postroom.checking.evidence.diff_findings import about_diff
 from postroom.checking.evidence.files import FileEntry, account_test_files
 from postroom.checking.evidence.judgement import Judgement, judge, judge_check
 from postroom.checking.evidence.line_findings import about_lines
 from postroom.checking.evidence.migrations import about_migrations
 from postroom.checking.evidence.observations import Observations
-from postroom.checking.evidence.tally import Tally
 from postroom.checking.evidence.unexplained_runs import about_leftovers
 from postroom.checking.execution.runs import REASONS, FinishedRun, Run, Tree
 from postroom.checking.findings import Finding, is_unchecked
@@ -110,11 +109,9 @@ class Assessment:
                 return finding.describe()
             if finding.kind == "check_fails" and finding.reason:
                 return f"also on {base}, {finding.reason}"
-        is_base = change.commit == change.base.commit
-        tally = comparison.head.tally if is_base else comparison.base_tally
-        if tally and (flaw := self._explain_old_failures(tally, excuses_many=comparison.excuses_many)):
-            return flaw if is_base else f"also on {base}, {flaw}"
-        if is_base:
+        if reason := self._explain_old_failures(comparison):
+            return reason
+        if change.commit == change.base.commit:
             return "the command fails, and not only in some of its tests"
         return f"the failing checks do not pass on {base} either, so the change cannot be judged"
 
@@ -240,12 +237,15 @@ class Assessment:
             return [Finding("no_verdict", check=self._judgement.check, reason=self.obstacle)]
         return []
 
-    def _explain_old_failures(self, tally: Tally, *, excuses_many: bool) -> str:
-        """Say why these failures are not accepted as old ones, if the tests show the reason. Otherwise return ""."""
+    def _explain_old_failures(self, comparison: Comparison) -> str:
+        """Say why a check's old failures are not excused, if its tests show the reason. Otherwise return ""."""
+        tally = comparison.head.tally
+        if not tally:
+            return ""
         if tally.with_errors:
             names = self._sanitize_text(some_of(sorted(tally.names(tally.with_errors))))
             return f"code outside the tests fails, such as a fixture, which could hide a new failure of {names}"
-        if has_many_failures(tally) and not excuses_many:
+        if comparison.has_too_many_failures:
             return f"{len(tally.failing):,} of {len(tally.tests):,} tests fail, which suggests a broken environment"
         return ""
 

@@ -193,9 +193,15 @@ class Comparison:
         fails_at_random = on_head.flaky and on_head.flaky <= on_base.failing | on_base.flaky
         if not (on_base.passed and (on_head.failing or fails_at_random)):
             return False
-        if has_many_failures(on_head) and not self.excuses_many:
+        if self.has_too_many_failures:
             return False
         return on_head.failing == self.old_failures
+
+    @property
+    def has_too_many_failures(self) -> bool:
+        """Whether so many tests fail on the change that they are not excused, even if all are old failures."""
+        on_head = self.head.tally
+        return bool(on_head and has_many_failures(on_head) and not self.excuses_many)
 
     @property
     def has_machine_changed(self) -> bool:
