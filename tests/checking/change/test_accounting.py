@@ -136,3 +136,10 @@ def test_a_module_that_all_tests_lack_is_not_blamed_on_a_new_test(shop, code):
 def test_old_failures_that_leave_no_verdict_are_named_as_its_cause(shop, tests, reason):
     commit(shop, {"test_till.py": tests})
     assert check_change(shop, FIX, check=PYTEST, ci=True).obstacle == reason
+
+
+def test_a_fixture_that_fails_only_on_the_base_is_named_as_the_cause_of_no_verdict(shop):
+    fixture = "import cart, pytest\n@pytest.fixture\ndef till(): yield; assert cart.total() == 2\n"
+    commit(shop, {"test_till.py": fixture + "def test_pay(till): pass\ndef test_print(): raise OSError\n"})
+    obstacle = check_change(shop, FIX, check=PYTEST).obstacle
+    assert obstacle.startswith("on main, code outside the tests fails, such as a fixture of test_pay, so")

@@ -1,50 +1,27 @@
 """The report: a pure function from all that was observed to a verdict, and the evidence for it."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
 from postroom.checking.change.counts import count_suite
+from postroom.checking.change.explanation import explain_failed_check, explain_old_failures, explain_shared_state
 from postroom.checking.change.report import ChangeReport, RunEntry, TestEntry
-from postroom.checking.coverage.model import FileLines
-from postroom.checking.evidence import sensitivity
 from postroom.checking.evidence.accounts import account_new_tests, account_old_tests
 from postroom.checking.evidence.catalog import Catalog, list_entries
+from postroom.checking.evidence.change_findings import ChangeFindings
 from postroom.checking.evidence.check_findings import CheckFindings
 from postroom.checking.evidence.comparison import Comparison
-from postroom.checking.evidence.diff_findings import about_diff
-from postroom.checking.evidence.files import FileEntry, account_test_files
 from postroom.checking.evidence.judgement import Judgement, judge, judge_check
-from postroom.checking.evidence.line_findings import about_lines
-from postroom.checking.evidence.migrations import about_migrations
 from postroom.checking.evidence.observations import Observations
 from postroom.checking.evidence.unexplained_runs import about_leftovers
 from postroom.checking.execution.runs import REASONS, FinishedRun, Run, Tree
 from postroom.checking.findings import Finding, is_unchecked
-from postroom.checking.manifests import is_manifest
 from postroom.checking.model import Verification
 from postroom.checking.outcome import Cause, Outcome
-from postroom.checking.recipes.recipe import covers, is_checked
-from postroom.core.text import first_lines, some_of
 from postroom.core.work import SuiteCounts
 
-SHOWN_TAIL_LINES = 15
-MIN_TELLING_LENGTH = 10
-"""A shorter line of a traceback, such as a bracket, could be part of any output."""
-MAX_EXPLAINED_FINDINGS = 50
-_MAY_NEED_FIX = ("fails_without_fix", "unloaded_without_fix", "new_tests_unobserved")
-_TOOLS_MAY_FIX = "the old code passes with the new dependencies and settings, which may be the fix"
 _OTHER_CODE = ("other_server", "submodule_differs", "submodule_edited")
-_EXPLAINED_KINDS = (
-    "old_failures",
-    "new_failures",
-    "different_failures",
-    "gone_tests",
-    "skipped_tests",
-    "rest_unobserved",
-    "linter_unclear",
-    "other_server",
-)
 
 
 class Assessment:
@@ -52,15 +29,13 @@ class Assessment:
 
     def __init__(self, seen: Observations, sanitize: Callable[[str], str] = str, *, is_examined: bool = True) -> None:
         self._seen = seen
-        self._is_examined = is_examined
+        self._findings = ChangeFindings(seen, is_examined=is_examined)
         self._sanitize_text = sanitize
         self._facts = seen.facts
-        self._recipe = seen.facts.recipe
         self._changes = seen.facts.changes
         self._head = seen.head
         self._comparisons = list(seen.comparisons.values())
         self._failed = seen.failed
-        self._is_compared = bool(self._changes.all)
 
     @property
     def outcome(self) -> Outcome:
@@ -100,16 +75,16 @@ class Assessment:
         comparison = self._seen.comparisons.get(self._judgement.check)
         if not comparison:
             return self.why_insensitive
-        if self.cause is Cause.SHARED_STATE:
-            return self._describe_shared_state(comparison)
         change = self._facts.change
         base = change.base.name
+        if self.cause is Cause.SHARED_STATE:
+            return explain_shared_state(comparison, base=base, sanitize=self._sanitize_text)
         for finding in self._sanitize(CheckFindings(comparison).verdict()):
             if finding.kind in ("check_killed", comparison.head.gap):
                 return finding.describe()
             if finding.kind == "check_fails" and finding.reason:
                 return f"also on {base}, {finding.reason}"
-        if reason := self._explain_old_failures(comparison):
+        if reason := explain_old_failures(comparison, base=base, sanitize=self._sanitize_text):
             return reason
         if change.commit == change.base.commit:
             return "the command fails, and not only in some of its tests"
@@ -140,15 +115,15 @@ class Assessment:
     @property
     def why_insensitive(self) -> str:
         """Why the pass of a recipe that is in doubt means nothing, as a clause, or else ""."""
-        return sensitivity.explain_insensitivity(self._seen) if self._is_examined else ""
+        return self._findings.why_insensitive
 
     def verdict(self) -> list[Finding]:
         """Return the findings that decide whether the commit passes. For a failure, these are all that there are."""
-        findings = [*self._check_findings, *self._about_no_verdict()]
+        findings = [*self._findings.from_checks, *self._about_no_verdict()]
         if not self._failed:
             return self._sanitize(findings)
-        findings += [*about_leftovers(self._seen, self._check_findings), *self._diff_findings]
-        if self._is_compared and not is_unchecked(findings):
+        findings += [*about_leftovers(self._seen, self._findings.from_checks), *self._findings.from_diff]
+        if self._changes.all and not is_unchecked(findings):
             findings.append(Finding("not_examined"))
         return self._sanitize(findings)
 
@@ -156,7 +131,7 @@ class Assessment:
         """Return all findings."""
         if self._failed:
             return self.verdict()
-        return self._sanitize([*self._observed_findings, *self._about_no_verdict(), *self._diff_findings])
+        return self._sanitize([*self._findings.from_runs, *self._about_no_verdict(), *self._findings.from_diff])
 
     def report(self) -> ChangeReport:
         """Return the evidence, with the status of each changed line, test and test file."""
@@ -165,9 +140,9 @@ class Assessment:
             base=self._facts.change.base,
             has_passed=self.outcome.is_accepted,
             findings=self.evidence(),
-            lines=self._lines,
+            lines=self._findings.lines,
             tests=[entry for comparison in self._comparisons for entry in self._list_tests(comparison)],
-            test_files=self._test_files,
+            test_files=self._findings.test_files,
             explanation=self.explain_failures(),
             outcome=self.outcome,
             obstacle=self.obstacle,
@@ -177,10 +152,7 @@ class Assessment:
 
     def list_lost_tests(self) -> list[Finding]:
         """Return what the author of a change that is accepted has to give a reason for."""
-        findings = []
-        for comparison in self._comparisons:
-            findings += CheckFindings(comparison).lost_tests(self._covered(comparison, self._facts.old_paths))
-        return self._sanitize(findings)
+        return self._sanitize(self._findings.lost_tests())
 
     def counts(self) -> SuiteCounts:
         """Sum up the tests of a change that is accepted."""
@@ -193,12 +165,12 @@ class Assessment:
 
     def catalog(self) -> Catalog:
         """Return each test that has run on the change."""
-        is_complete = bool(self._facts.tallies) and not self._unseen
+        is_complete = bool(self._facts.tallies) and not self._findings.unseen_checks
         return Catalog(entries=list_entries(self._comparisons, self._sanitize_text), is_complete=is_complete)
 
     def explain_failures(self) -> str:
         """Tell the author of the change why its checks fail, or give no verdict."""
-        explanations = [self._explain(comparison) for comparison in self._failed]
+        explanations = [explain_failed_check(comparison, self._findings.from_checks) for comparison in self._failed]
         if self.outcome is Outcome.NO_VERDICT and (self.cause is Cause.SHARED_STATE or not self._failed):
             explanations.insert(0, f"There is no verdict: {self.obstacle}.")
         deciding = self._seen.comparisons.get(self._judgement.check)
@@ -237,46 +209,6 @@ class Assessment:
             return [Finding("no_verdict", check=self._judgement.check, reason=self.obstacle)]
         return []
 
-    def _explain_old_failures(self, comparison: Comparison) -> str:
-        """Say why a check's old failures are not excused, if its tests show the reason. Otherwise return ""."""
-        tally = comparison.head.tally
-        if not tally:
-            return ""
-        if tally.with_errors:
-            names = self._sanitize_text(some_of(sorted(tally.names(tally.with_errors))))
-            return f"code outside the tests fails, such as a fixture, which could hide a new failure of {names}"
-        if comparison.has_too_many_failures:
-            return f"{len(tally.failing):,} of {len(tally.tests):,} tests fail, which suggests a broken environment"
-        return ""
-
-    def _describe_shared_state(self, comparison: Comparison) -> str:
-        base = self._facts.change.base.name
-        on_base = comparison.base_tally
-        where = ""
-        if on_base and on_base.failing:
-            where = f", in {self._sanitize_text(some_of(sorted(on_base.names(on_base.failing))))}"
-        if comparison.has_machine_changed:
-            observation = f"{base} has passed before, and now fails in the same way{where}"
-        else:
-            observation = f"{base} fails in the same way as the new tests{where}"
-        return f"{observation}. The suspect is shared state, such as a database or a port"
-
-    @cached_property
-    def _lines(self) -> list[FileLines]:
-        return self._seen.survey_lines().account()
-
-    @cached_property
-    def _test_files(self) -> list[FileEntry]:
-        tallies = {comparison.check: comparison.head.tally for comparison in self._comparisons if comparison.head.tally}
-        return account_test_files(self._changes, self._recipe, tallies)
-
-    @property
-    def _not_run(self) -> set[str]:
-        if not self._facts.tallies:
-            return set()
-        paths = {file.path for file in self._test_files if file.status in ("not_run", "left_out")}
-        return {path for path in paths if is_checked(self._recipe, path)}  # the others have their own finding
-
     def _list_runs(self) -> list[RunEntry]:
         first = FinishedRun(Run(Tree.CHANGE, dict.fromkeys(self._head.results, ())), self._facts.head.results)
         entries = []
@@ -304,131 +236,6 @@ class Assessment:
             for test in sorted(new.keys() | old.keys())
         ]
 
-    @cached_property
-    def _observed_findings(self) -> list[Finding]:
-        if not (self._is_compared and self._head.results):
-            return self._check_findings
-        findings = [*self._check_findings, *self._about_tests(), *about_lines(self._lines), *self._unseen]
-        findings += about_migrations(self._seen)
-        if self.why_insensitive:  # the user may have chosen to run only linters
-            findings.append(Finding.about("uncovered", sensitivity.list_changed_sources(self._facts)))
-        return findings + about_leftovers(self._seen, findings)
-
-    @cached_property
-    def _diff_findings(self) -> list[Finding]:
-        if not self._is_compared:
-            return []
-        reported = set(self._changes.tests_not("A")).difference(self._facts.old_paths)
-        for comparison in self._comparisons:
-            mixed = comparison.with_old_tests
-            if comparison.head.tally and comparison.base_tally and mixed and mixed.tally:
-                unreported = self._changes.old_texts.keys() - comparison.base_tally.files - self._not_run
-                reported.update(self._covered(comparison, self._changes.tests.keys() - unreported))
-        others = [] if self._failed else self._observed_findings
-        return about_diff(self._changes, self._facts.diff, reported=reported, others=others)
-
-    @cached_property
-    def _check_findings(self) -> list[Finding]:
-        change = self._facts.change
-        findings = []
-        if change.merge_of:
-            findings.append(Finding("merged", base=change.base.name, commit=change.base.commit))
-        if self._head.is_clean:
-            findings.append(Finding("clean_checkout"))
-        if self._facts.doubt == "installed":
-            findings.append(Finding("installed_environment"))
-            if manifests := [path for path in self._changes.code if is_manifest(path)]:
-                findings.append(Finding.about("installed_may_be_old", manifests))
-            if paths := sensitivity.suspect_old_copies(self._seen).list_unsettled():
-                findings.append(Finding.about("build_may_be_old", paths))
-        for comparison in self._comparisons:
-            findings += CheckFindings(comparison).verdict()
-        if self._head.reuses_setup:
-            findings.append(Finding("setup_reused"))
-        recipe = self._recipe
-        uncovered = [path for path in self._changes.all if not is_checked(recipe, path)]
-        if recipe.checks and uncovered:
-            findings.append(Finding.about("uncovered", uncovered))
-        return [*findings, *self._facts.notes]
-
-    def _about_tests(self) -> list[Finding]:
-        changes = self._changes
-        new = []
-        old = []
-        for comparison in self._comparisons:
-            of_check = CheckFindings(comparison)
-            new += of_check.new_tests(self._covered(comparison, self._facts.new_paths))
-            old += of_check.previous_versions(self._covered(comparison, self._facts.old_paths))
-        kinds = {finding.kind for finding in new}
-        may_have_proof = not kinds.isdisjoint(_MAY_NEED_FIX)  # one check's tests are enough
-        if "passes_without_fix" in kinds and (may_have_proof or not self._facts.has_fix):
-            new = [
-                replace(finding, kind="passes_either_way") if finding.kind == "passes_without_fix" else finding
-                for finding in new
-            ]
-            new = [finding for finding in new if finding.tests or finding.kind != "passes_either_way"]
-        elif self._facts.test_tools:
-            new = [
-                replace(finding, kind="new_tests_unobserved", reason=_TOOLS_MAY_FIX)
-                if finding.kind == "passes_without_fix"
-                else finding
-                for finding in new
-            ]
-        findings = [*new, *old]
-
-        unfinished = {name for result in self._head.results.values() for name in result.unfinished}
-        if paths := self._not_run.intersection(changes.tests) - unfinished:  # those have their own warning
-            findings.append(Finding.about("not_run", paths))
-        if paths := self._not_run - changes.tests.keys():
-            findings.append(Finding.about("other_files_not_run", paths))
-        return findings
-
-    @property
-    def _unseen(self) -> list[Finding]:
-        """Name the checks without a record that may have run the test files which no record has."""
-        paths = [file.path for file in self._test_files if file.status in ("unknown", "not_run")]
-        findings = []
-        for comparison in self._comparisons:
-            result = comparison.head.result
-            is_explained = result.report or result.report_problem or result.is_linter
-            if self._covered(comparison, paths) and not is_explained:
-                findings.append(Finding("no_test_seen", check=comparison.check))
-        return findings
-
-    def _covered(self, comparison: Comparison, paths: Iterable[str]) -> list[str]:
-        check = next(check for check in self._recipe.checks if check.name == comparison.check)
-        return [path for path in paths if covers(check, path)]
-
-    def _explain(self, comparison: Comparison) -> str:
-        """Name a check's failed tests, and show its output if that may have another reason."""
-        result = comparison.head.result
-        tally = comparison.head.tally
-        sentences = [
-            f"{finding.describe()}."
-            for finding in self._check_findings
-            if finding.check in (comparison.check, "") and finding.kind in _EXPLAINED_KINDS
-        ]
-        parts = [result.reason]
-        if tally and (tally.failing or tally.unloaded):
-            new_failures = tally.failing - comparison.old_failures
-            messages = tally.messages(new_failures or comparison.old_failures, with_unloaded=True)
-            parts.append(messages)
-            parts += sentences
-            parts.append(_describe_earlier_failures(comparison))
-            if not result.is_runner_alone and (rest := _list_lines_after(messages, result.command.tail)):
-                parts.append("\nThe end of the output:")
-                parts += rest
-        else:
-            parts.append(result.command.tail)
-            if comparison.linter and comparison.linter.new:
-                parts.append("\nOf these findings, only the following are new, and have to be fixed:")
-                diagnostics = [diagnostic.describe() for diagnostic in comparison.linter.new]
-                parts += first_lines(diagnostics, limit=MAX_EXPLAINED_FINDINGS)
-            if comparison.linter:
-                parts += sentences
-        parts.append(result.command.refusal)
-        return "\n".join(filter(None, parts))
-
     def _sanitize(self, findings: Sequence[Finding]) -> list[Finding]:
         sanitize = self._sanitize_text
         return [
@@ -443,23 +250,3 @@ class Assessment:
             )
             for finding in findings
         ]
-
-
-def _describe_earlier_failures(comparison: Comparison) -> str:
-    """Return the base's messages for the tests that fail differently now, or "" if there are none."""
-    tests = [test for test, status in account_old_tests(comparison).items() if status == "fails_differently"]
-    if not (tests and comparison.base_tally):
-        return ""
-    return f"\nThe failure on {comparison.base_name} was:\n{comparison.base_tally.messages(tests)}"
-
-
-def _list_lines_after(messages: str, output: str) -> list[str]:
-    """Return the last lines of a command's output, from where it stops repeating the failed tests' `messages`."""
-    shown = tuple(line for line in map(str.strip, messages.splitlines()) if len(line) >= MIN_TELLING_LENGTH)
-    rest: list[str] = []
-    for line in output.splitlines()[-SHOWN_TAIL_LINES:]:
-        if line.rstrip().endswith(shown):  # a runner may put a mark before it, such as pytest's "E"
-            rest.clear()
-        else:
-            rest.append(line)
-    return rest
