@@ -254,7 +254,7 @@ async def test_a_lead_files_a_diamond_and_two_runners_work_on_it(site):
     after = {"a": [], "b": ["a"], "c": ["a"], "d": ["b", "c"]}
     steps = [{"ref": ref, "title": f"Step {ref}", "after": others} for ref, others in after.items()]
     site.model.script = [("create_for", {"queue": "inbox", "title": "Diamond", "steps": steps}), "Filed."]
-    async with site.serving(names=("one", "two")):
+    async with site.serving(names=("one", "two"), at_once=1):  # each, so that two runs go on at once
         await site.boss.update_queue("inbox", paused=True)
         site.home.run("postroom setup claude")
         site.home.run("claude -p 'Plan the work' --allowedTools mcp__plugin_postroom_postroom mcp__postroom")
