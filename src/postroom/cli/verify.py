@@ -40,7 +40,9 @@ _FOR_REVIEW = ("program", "review_usd", "review_minutes", "share_login")
 _IN_SANDBOX = "other people's code belongs in the sandbox, so leave out --local"
 _INSTALLS = "it uses what is installed in this clone, and has no sandbox"
 _FOR_LOCAL_FAILURE = "repair the base, activate or install the project's environment, or name a command with --check"
-_FOR_LOCAL_PREPARE = "start the database server, and make sure that both commands work in the repository's root"
+_FOR_LOCAL_PREPARE = (
+    "start the database server, and make sure that both commands work in the repository's root, or repair the base"
+)
 _NOT_LOCAL = {
     "ref": ("REF", f"it checks your own work, and {_IN_SANDBOX}"),
     "review": ("--review", f"a reviewer writes tests, and {_IN_SANDBOX}"),
